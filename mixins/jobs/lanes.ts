@@ -48,7 +48,7 @@ export class LaneScheduler {
    * Notes that a lane (job queue) may have due jobs. `take` then keeps choosing the lane until a query finds too few
    * jobs in it.
    */
-  open(lane: string): void {
+  markMayHaveJobs(lane: string): void {
     if (lane in this.#weights) this.#mayHaveJobs.add(lane);
   }
 
@@ -56,7 +56,7 @@ export class LaneScheduler {
    * Notes that this node has added one due job to a lane (job queue). `take` then chooses the lane once for that job,
    * without waiting for a poll.
    */
-  add(lane: string): void {
+  announceJob(lane: string): void {
     if (lane in this.#weights)
       this.#announcedCounts.set(lane, (this.#announcedCounts.get(lane) ?? 0) + 1);
   }
@@ -86,15 +86,15 @@ export class LaneScheduler {
    * Call it if a query has claimed as many jobs from the lane as it asked for. If a poll had marked the lane as having
    * jobs, the mark is set again, because more jobs may be waiting.
    */
-  found(lane: string): void {
-    if (this.#beingChecked.delete(lane)) this.open(lane);
+  recordFullClaim(lane: string): void {
+    if (this.#beingChecked.delete(lane)) this.markMayHaveJobs(lane);
   }
 
   /**
    * Call it if a query has found fewer jobs in the lane than it asked for. The lane's round-robin credit is reset, so
    * that the lane gets no unfair share when it has jobs again.
    */
-  empty(lane: string): void {
+  recordShortClaim(lane: string): void {
     this.#beingChecked.delete(lane);
     this.#credits.delete(lane);
   }

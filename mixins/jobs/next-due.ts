@@ -32,7 +32,7 @@ export class NextDueCache {
   }
 
   /** Notes that a job with this due time has been stored. */
-  expect(dueAt: Date): void {
+  noteDueTime(dueAt: Date): void {
     this.#nextDueAt = Math.min(this.#nextDueAt, dueAt.getTime());
   }
 
@@ -58,7 +58,7 @@ export class NextDueCache {
     this.#nextDueAt = Number.POSITIVE_INFINITY;
     try {
       const dueAt = await this.#read();
-      if (dueAt) this.expect(dueAt);
+      if (dueAt) this.noteDueTime(dueAt);
     } catch (error) {
       this.#nextDueAt = 0;
       throw error;

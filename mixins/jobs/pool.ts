@@ -110,7 +110,7 @@ export class JobPool {
    */
   add(lane: string): void {
     if (!this.#running) return;
-    this.#lanes.add(lane);
+    this.#lanes.announceJob(lane);
     this.#claim();
   }
 
@@ -124,7 +124,8 @@ export class JobPool {
     // once.
     this.#pollAt = (Math.floor(performance.now() / POLL_MS) + 1) * POLL_MS;
     const lanes = this.#lanes.names.filter((lane) => !this.#isFull(lane));
-    for (const lane of await this.#operations.findDue(lanes)) this.#lanes.open(lane);
+    for (const lane of await this.#operations.findDue(lanes))
+      this.#lanes.markMayHaveJobs(lane);
   }
 
   #isFull(lane: string): boolean {
@@ -180,8 +181,8 @@ export class JobPool {
         if (countsByLane.size === 0) break;
         for (const [lane, count] of countsByLane) {
           const jobs = await this.#operations.claim(lane, count);
-          if (jobs.length === count) this.#lanes.found(lane);
-          else this.#lanes.empty(lane);
+          if (jobs.length === count) this.#lanes.recordFullClaim(lane);
+          else this.#lanes.recordShortClaim(lane);
           for (const job of jobs) await this.#startWithinRateLimit(job, lane);
         }
         await this.#pollIfDue();

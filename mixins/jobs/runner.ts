@@ -78,9 +78,9 @@ export class JobRunner<O extends string> implements Worker {
       run: (job) =>
         this.#findPause(this.#findKind(job.kind).kind)
           ? laneOperations.release(job).catch(() => {})
-          : this.#run(job).finally(() => this.#nextDue.expect(job.dueAt)),
+          : this.#run(job).finally(() => this.#nextDue.noteDueTime(job.dueAt)),
       release: (job) =>
-        releaseJob(this.#jobs, job).finally(() => this.#nextDue.expect(job.dueAt)),
+        releaseJob(this.#jobs, job).finally(() => this.#nextDue.noteDueTime(job.dueAt)),
     };
     const kindOperations: PoolOperations = {
       ...laneOperations,
@@ -104,7 +104,7 @@ export class JobRunner<O extends string> implements Worker {
       const wake = this.#pools.findWaker(lane, kind);
       if (!wake) return undefined;
       return (dueAt, isDue) => {
-        this.#nextDue.expect(dueAt);
+        this.#nextDue.noteDueTime(dueAt);
         if (isDue) wake();
       };
     });
@@ -166,7 +166,7 @@ export class JobRunner<O extends string> implements Worker {
   }
 
   #wake(): void {
-    this.#nextDue.expect(this.#options.backbone.clock());
+    this.#nextDue.noteDueTime(this.#options.backbone.clock());
     for (const pool of this.#pools.all) pool.wake();
   }
 
@@ -276,7 +276,7 @@ export class JobRunner<O extends string> implements Worker {
     this.#running = true;
     const { backbone } = this.#options;
     backbone.activity.workers.add(this);
-    this.#nextDue.expect(backbone.clock());
+    this.#nextDue.noteDueTime(backbone.clock());
     await this.makeIndexes();
     this.followPauses();
     if (this.#running)

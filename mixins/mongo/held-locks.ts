@@ -69,7 +69,7 @@ interface NestedTransaction {
    * Set once this nested transaction has joined the queue in which nested transactions wait before they take any lock.
    * `wait` is undefined when the transaction may proceed.
    */
-  turn?: { wait?: Promise<void> | undefined };
+  queueEntry?: { wait?: Promise<void> | undefined };
   /** The transactions whose locks this transaction, or a transaction nested in it, is waiting for. */
   waitsFor?: Set<NestedTransaction>;
 }
@@ -95,8 +95,8 @@ interface KeyState {
  */
 interface AsyncBranch {
   readonly locks: HeldLocks;
-  readonly holds?: ReadonlyMap<string, LockCall>;
-  readonly nested?: NestedTransaction | undefined;
+  readonly lockCalls?: ReadonlyMap<string, LockCall>;
+  readonly nestedTx?: NestedTransaction | undefined;
 }
 
 const branches = new AsyncLocalStorage<AsyncBranch>();
@@ -110,7 +110,7 @@ export class HeldLocks {
    */
   readonly #reads = new Map<
     AccessTarget,
-    { time: number; holds: AsyncBranch["holds"] }
+    { time: number; lockCalls: AsyncBranch["lockCalls"] }
   >();
   #keys: Map<string, KeyState> | undefined;
   /** For each outer transaction, the nested transaction that is last in its queue for locks. */
@@ -135,13 +135,13 @@ export class HeldLocks {
     const currentBranch = storedBranch?.locks === this ? storedBranch : { locks: this };
     const resumedBranch = this.#resumedBranch;
     if (
-      !resumedBranch?.holds ||
+      !resumedBranch?.lockCalls ||
       resumedBranch === currentBranch ||
-      resumedBranch.nested !== currentBranch.nested
+      resumedBranch.nestedTx !== currentBranch.nestedTx
     )
       return currentBranch;
-    const inheritedLockCalls = [...resumedBranch.holds].filter(([key, lockCall]) => {
-      const currentLockCall = currentBranch.holds?.get(key);
+    const inheritedLockCalls = [...resumedBranch.lockCalls].filter(([key, lockCall]) => {
+      const currentLockCall = currentBranch.lockCalls?.get(key);
       return (
         !currentLockCall ||
         (lockCall !== currentLockCall && isDescendantOf(lockCall, currentLockCall))
@@ -150,7 +150,7 @@ export class HeldLocks {
     if (inheritedLockCalls.length === 0) return currentBranch;
     const branch = {
       ...currentBranch,
-      holds: new Map([...(currentBranch.holds ?? []), ...inheritedLockCalls]),
+      holds: new Map([...(currentBranch.lockCalls ?? []), ...inheritedLockCalls]),
     };
     branches.enterWith(branch);
     return branch;
@@ -175,10 +175,10 @@ export class HeldLocks {
   runInner<R>(work: () => Promise<R>): Promise<R> {
     const { promise, resolve } = deferred<void>();
     const nestedTx: NestedTransaction = {
-      outer: this.#branch.nested,
+      outer: this.#branch.nestedTx,
       completion: promise,
     };
-    return branches.run({ ...this.#branch, nested: nestedTx }, work).finally(() => {
+    return branches.run({ ...this.#branch, nestedTx }, work).finally(() => {
       nestedTx.completion = undefined;
       resolve();
     });
@@ -187,7 +187,7 @@ export class HeldLocks {
   /** Records that the calling code holds the key from now on, including after its next `await`. */
   hold(key: string): LockCall {
     const branch = this.#branch;
-    const earlierLockCall = branch.holds?.get(key);
+    const earlierLockCall = branch.lockCalls?.get(key);
     // If the previous `tx.lock` call for this key is not granted yet, it may come from concurrent code. It is therefore
     // skipped, and the granted call before it becomes the parent.
     const parentCall = earlierLockCall?.isGranted
@@ -201,7 +201,10 @@ export class HeldLocks {
       checked: this.#keys?.get(key)?.log.length ?? 0,
       isGranted: false,
     };
-    branches.enterWith({ ...branch, holds: new Map(branch.holds).set(key, lockCall) });
+    branches.enterWith({
+      ...branch,
+      lockCalls: new Map(branch.lockCalls).set(key, lockCall),
+    });
     this.#keys ??= new Map();
     if (!this.#keys.has(key)) this.#keys.set(key, { writes: new Map(), log: [] });
     return lockCall;
@@ -213,7 +216,7 @@ export class HeldLocks {
    * @throws LockSharedError after a deadlock or a time-out
    */
   takeTurn(key: string): Promise<void> | undefined {
-    const { nested: nestedTx } = this.#branch;
+    const { nestedTx } = this.#branch;
     const take = (): Promise<void> | undefined => this.#takeKey(key, nestedTx);
     const queueWait = this.#attempt.mode.hasOneLine
       ? this.#joinQueue(nestedTx)
@@ -226,7 +229,7 @@ export class HeldLocks {
    * mode prevents deadlocks, such as when one transaction locks A and then B, while another locks B and then A.
    */
   #joinQueue(nestedTx: NestedTransaction | undefined): Promise<void> | undefined {
-    if (!nestedTx || nestedTx.turn) return nestedTx?.turn?.wait;
+    if (!nestedTx || nestedTx.queueEntry) return nestedTx?.queueEntry?.wait;
     this.#lastQueued ??= new Map();
     const predecessor = this.#lastQueued.get(nestedTx.outer);
     this.#lastQueued.set(nestedTx.outer, nestedTx);
@@ -239,10 +242,12 @@ export class HeldLocks {
         await withTimeout(MAX_LOCK_WAIT_MS, predecessor.completion, Error).catch(
           () => {},
         );
-      nestedTx.turn = {};
+      nestedTx.queueEntry = {};
     };
-    nestedTx.turn = { wait: earlierWait || predecessor?.completion ? wait() : undefined };
-    return nestedTx.turn.wait;
+    nestedTx.queueEntry = {
+      wait: earlierWait || predecessor?.completion ? wait() : undefined,
+    };
+    return nestedTx.queueEntry.wait;
   }
 
   #takeKey(
@@ -290,11 +295,11 @@ export class HeldLocks {
 
   noteRead(collection: string, ids?: DocumentIds): void {
     const time = ++this.#sequence;
-    const lockCalls = this.#keys && this.#branch.holds;
+    const lockCalls = this.#keys && this.#branch.lockCalls;
     for (const target of [collection, ...listReadTargets(collection, ids)]) {
       const firstRead = this.#reads.get(target);
-      if (!firstRead) this.#reads.set(target, { time, holds: lockCalls });
-      else if (firstRead.holds !== lockCalls) firstRead.holds = undefined;
+      if (!firstRead) this.#reads.set(target, { time, lockCalls });
+      else if (firstRead.lockCalls !== lockCalls) firstRead.lockCalls = undefined;
       for (const { reads } of lockCalls?.values() ?? [])
         if (!reads.has(target)) reads.set(target, time);
     }
@@ -310,7 +315,7 @@ export class HeldLocks {
     // data after taking the lock.
     if (!this.#keys || collection.endsWith(`.${LOCKS}`)) return undefined;
     const time = ++this.#sequence;
-    for (const lockCall of this.#branch.holds?.values() ?? []) {
+    for (const lockCall of this.#branch.lockCalls?.values() ?? []) {
       const { writes, log } = this.#keys.get(lockCall.key) as KeyState;
       const invalidatesRead = (write: LockedWrite): boolean =>
         write.time > this.#findReadTime(lockCall, write) &&
@@ -344,7 +349,7 @@ export class HeldLocks {
     // attributed to this lock's holder. The exception is when only the writer has read the data, while this holder has
     // read other documents of the collection.
     if (!reads.has(collection)) return calledAt;
-    return firstRead.holds?.get(key) === writer
+    return firstRead.lockCalls?.get(key) === writer
       ? NEVER
       : (reads.get(collection) as number);
   }

@@ -38,7 +38,7 @@ export interface RunOptions {
   /** How long the transaction is retried, in milliseconds. No new attempt starts afterwards. Default: 5,000. */
   deadlineMs?: number;
   /** How long the transaction is retried after write conflicts, in milliseconds. Default: `deadlineMs`. */
-  conflictMs?: number;
+  conflictRetryMs?: number;
   /**
    * Aborts the transaction with the signal's reason, even while `work` hangs. A commit that has begun is not cancelled.
    */
@@ -174,11 +174,7 @@ const chooseError = (attempt: TransactionAttempt, attemptError: unknown): unknow
 const mayRetry = (
   error: unknown,
   elapsedMs: number,
-  {
-    deadlineMs = RETRY_DEADLINE_MS,
-    conflictMs: conflictRetryMs = deadlineMs,
-    runsOnce,
-  }: RunOptions,
+  { deadlineMs = RETRY_DEADLINE_MS, conflictRetryMs = deadlineMs, runsOnce }: RunOptions,
 ): boolean =>
   !runsOnce &&
   isTransientTransactionError(error) &&

@@ -29,7 +29,7 @@ const toAction = ({ params, run }: BulkCommand<never, unknown>): ActionSchema =>
     const actorId = requireOperator(ctx, "Bulk operations require an actor.");
     return run({
       params: params as never,
-      owners: createDeadLetterClient(
+      deadLetterClient: createDeadLetterClient(
         self.broker,
         createCall(self.broker, buildOperatorMeta(actorId)),
       ),
@@ -46,7 +46,10 @@ const bulkJob = createBulkJob<never>(({ deps }, { _id, startedBy }) => {
     ...buildOperatorMeta(startedBy),
     correlationId: _id,
   });
-  return { owners: createDeadLetterClient(broker, call), clock: broker.backbone.clock };
+  return {
+    deadLetterClient: createDeadLetterClient(broker, call),
+    clock: broker.backbone.clock,
+  };
 });
 
 /**

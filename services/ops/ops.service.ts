@@ -23,7 +23,7 @@ interface OpsService extends Service {
 }
 
 const bulkStepJob = createBulkJob<"ops">((tools, operation) => ({
-  owners: createDeadLetterClient({
+  deadLetterClient: createDeadLetterClient({
     ...tools,
     call: tools.deps.callAsInitiator(operation),
   }),

@@ -38,8 +38,8 @@ export class BatchEnded extends Error {
  * the writes to each document.
  */
 interface FirstWriters {
-  readonly ofAnyDocument: number;
-  ofUnknownIds: number;
+  readonly firstOverall: number;
+  firstWithoutIds: number;
   readonly byId: Map<string, number>;
 }
 
@@ -101,13 +101,13 @@ export class Batch {
     this.#checkOverlap(this.#firstSessionUser);
     const writers = this.#writersByNamespace.get(namespace);
     if (!writers) return;
-    this.#checkOverlap(ids ? writers.ofUnknownIds : writers.ofAnyDocument);
+    this.#checkOverlap(ids ? writers.firstWithoutIds : writers.firstOverall);
     for (const id of ids ?? []) this.#checkOverlap(writers.byId.get(id) ?? NO_MEMBER);
   }
 
   readAnything(): void {
     this.#checkOverlap(this.#firstSessionUser);
-    for (const { ofAnyDocument: firstWriter } of this.#writersByNamespace.values())
+    for (const { firstOverall: firstWriter } of this.#writersByNamespace.values())
       this.#checkOverlap(firstWriter);
   }
 
@@ -116,10 +116,10 @@ export class Batch {
     const member = this.#memberIndex;
     let writers = this.#writersByNamespace.get(namespace);
     if (!writers) {
-      writers = { ofAnyDocument: member, ofUnknownIds: NO_MEMBER, byId: new Map() };
+      writers = { firstOverall: member, firstWithoutIds: NO_MEMBER, byId: new Map() };
       this.#writersByNamespace.set(namespace, writers);
     }
-    if (!ids) writers.ofUnknownIds = Math.min(writers.ofUnknownIds, member);
+    if (!ids) writers.firstWithoutIds = Math.min(writers.firstWithoutIds, member);
     for (const id of ids ?? []) if (!writers.byId.has(id)) writers.byId.set(id, member);
   }
 

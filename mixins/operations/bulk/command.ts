@@ -9,7 +9,7 @@ import type { ClusterLetters } from "../dead-letters.ts";
 export interface BulkContext<P = unknown> {
   readonly params: P;
   /** Calls the services that store dead letters, on behalf of the operator. */
-  readonly owners: ClusterLetters;
+  readonly deadLetterClient: ClusterLetters;
   /** The database access of the service that stores the bulk operations. */
   readonly store: Store<string>;
   readonly actorId: string;

@@ -63,7 +63,7 @@ export const resumeBulk = defineCommand(ById, async (context) => {
     context.params.id,
   );
   const { open: failedCount } = await fetchStatusCounts(
-    context.owners,
+    context.deadLetterClient,
     { operationId },
     serviceShares,
   );

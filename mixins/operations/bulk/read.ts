@@ -40,7 +40,7 @@ interface Row extends ChunkItem {
  */
 export const listBulkLetters = defineCommand(
   BulkLettersParams,
-  async ({ params, store, owners: deadLetterClient }) => {
+  async ({ params, store, deadLetterClient }) => {
     const { id, outcome, cursor, limit = DEFAULT_LIMIT } = params;
     await findBulk(store.db, id);
     const after = cursor === undefined ? null : decodeCursor(cursor, CURSOR_PATTERN);
@@ -120,7 +120,7 @@ export const showBulk = defineCommand(
   async ({
     params: { id },
     store,
-    owners: deadLetterClient,
+    deadLetterClient,
   }): Promise<Static<typeof BulkDetail>> => {
     const operation = await findBulk(store.db, id);
     const view = toBulkView(operation);
@@ -144,7 +144,7 @@ export const showBulk = defineCommand(
  */
 export const countDeadLetters = defineCommand(
   CountParams,
-  async ({ params, now, owners: deadLetterClient }) => {
+  async ({ params, now, deadLetterClient }) => {
     const { until = now.toISOString(), status = "open", ...rest } = params;
     const filter = { ...rest, status };
     const { services, unavailable } = await countMatching(deadLetterClient, {

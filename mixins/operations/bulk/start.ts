@@ -49,13 +49,7 @@ export const startRestore = defineCommand(StartRestoreParams, (context) =>
  */
 async function startBulk(
   verb: Verb,
-  {
-    params: selection,
-    actorId,
-    now,
-    store,
-    owners: deadLetterClient,
-  }: BulkContext<Selection>,
+  { params: selection, actorId, now, store, deadLetterClient }: BulkContext<Selection>,
   options: Partial<Options>,
 ): Promise<StartedView> {
   checkSelection(selection, now);

@@ -65,7 +65,7 @@ interface StepDeps {
    * Calls the services that store dead letters. It acts on behalf of the operator who started the operation, so that
    * the audit log names that operator.
    */
-  readonly owners: ClusterLetters;
+  readonly deadLetterClient: ClusterLetters;
   readonly clock: Clock;
 }
 
@@ -128,7 +128,7 @@ function selectPage(
   share: ServiceProgress,
 ): Promise<StepResult> {
   const { service, ids, after } = share;
-  const { owners: deadLetterClient } = deps;
+  const { deadLetterClient } = deps;
   const { filter, until, limit } = operation;
   const remainingLimit =
     (limit ?? Number.POSITIVE_INFINITY) -
@@ -230,7 +230,7 @@ async function processChunk(
     ...(verb === "replay" && { newEventId, force }),
   };
   const sendChunk = () =>
-    deps.owners.ask(chunk.service, "bulk", {
+    deps.deadLetterClient.ask(chunk.service, "bulk", {
       operationId,
       verb,
       letters: snapshots,
@@ -276,7 +276,7 @@ async function loadSendDecision(
   // Successfully replayed dead letters are counted only up to the size of the initial trial (`canary`), which is all
   // that the decision needs. Counting all of them before each chunk would take quadratic time.
   const tallyParams = { operationId: _id, resolvedUpTo: cautiousReplay.canary ?? 1 };
-  const counts = await fetchStatusCounts(deps.owners, tallyParams, shares);
+  const counts = await fetchStatusCounts(deps.deadLetterClient, tallyParams, shares);
   return decideSending(cautiousReplay, counts, updatedAt, deps.clock());
 }
 

@@ -120,7 +120,7 @@ function commit(
     },
     {
       deadlineMs: DEADLINE_MS,
-      conflictMs: conflictRetryMs,
+      conflictRetryMs,
       isPlain,
       isStrict,
       beforeCommit: "service.in-transaction",

@@ -46,7 +46,7 @@ export function createWriteOnlyCommits(client: MongoClient): SendWrites {
       await withTransaction(
         client,
         (session) => sendWrites(client, session, mergeWrites(members)),
-        { conflictMs: conflictRetryMs, beforeCommit: "service.in-transaction" },
+        { conflictRetryMs, beforeCommit: "service.in-transaction" },
       );
       return members.map(() => undefined);
     },

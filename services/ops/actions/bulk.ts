@@ -18,7 +18,7 @@ const toActionHandler =
       now,
       ifMatch,
       actorId: actor.userId,
-      owners: createDeadLetterClient(context),
+      deadLetterClient: createDeadLetterClient(context),
     });
   };
 

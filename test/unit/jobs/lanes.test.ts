@@ -10,14 +10,14 @@ import { LaneScheduler } from "../../../mixins/jobs/lanes.ts";
 const takeTurns = (lanes: LaneScheduler, count: number): string[] =>
   Array.from({ length: count }, () => {
     const lane = lanes.take() as string;
-    lanes.open(lane);
+    lanes.markMayHaveJobs(lane);
     return lane;
   });
 
 describe("job lanes", () => {
   it("distributes turns by weight, and serves every lane in each round", () => {
     const lanes = new LaneScheduler({ a: 4, b: 2, c: 1 });
-    for (const lane of lanes.names) lanes.open(lane);
+    for (const lane of lanes.names) lanes.markMayHaveJobs(lane);
     const round = takeTurns(lanes, 7);
     expect([...round].sort()).toEqual(["a", "a", "a", "a", "b", "b", "c"]);
     expect(takeTurns(lanes, 7)).toEqual(round);
@@ -25,23 +25,23 @@ describe("job lanes", () => {
 
   it("a lane that was empty does not accumulate extra turns", () => {
     const lanes = new LaneScheduler({ bulk: 1, urgent: 1 });
-    lanes.open("bulk");
+    lanes.markMayHaveJobs("bulk");
     takeTurns(lanes, 50);
-    lanes.open("urgent");
+    lanes.markMayHaveJobs("urgent");
     expect(takeTurns(lanes, 4).filter((lane) => lane === "urgent")).toHaveLength(2);
     lanes.take();
     lanes.take();
-    lanes.empty("bulk");
-    lanes.empty("urgent");
+    lanes.recordShortClaim("bulk");
+    lanes.recordShortClaim("urgent");
     expect([lanes.take(), lanes.hasEligibleLane]).toEqual([undefined, false]);
   });
 
   it("announced jobs get one turn each, without an extra search for more", () => {
     const lanes = new LaneScheduler({ a: 1, b: 1 });
-    lanes.add("a");
-    lanes.add("a");
+    lanes.announceJob("a");
+    lanes.announceJob("a");
     const taken = [lanes.take(), lanes.take()];
-    lanes.found("a");
+    lanes.recordFullClaim("a");
     expect([...taken, lanes.take(), lanes.hasEligibleLane]).toEqual([
       "a",
       "a",
@@ -52,19 +52,19 @@ describe("job lanes", () => {
 
   it("a lane stays open after a search finds a job, and a job announced during a search is not lost", () => {
     const lanes = new LaneScheduler({ a: 1 });
-    for (const lane of lanes.names) lanes.open(lane);
+    for (const lane of lanes.names) lanes.markMayHaveJobs(lane);
     lanes.take();
-    lanes.found("a");
+    lanes.recordFullClaim("a");
     expect(lanes.take()).toBe("a");
-    lanes.add("a");
-    lanes.empty("a");
+    lanes.announceJob("a");
+    lanes.recordShortClaim("a");
     expect([lanes.take(), lanes.take()]).toEqual(["a", undefined]);
   });
 
   it("ignores unknown lanes", () => {
     const lanes = new LaneScheduler({ a: 1 });
-    lanes.open("b");
-    lanes.add("b");
+    lanes.markMayHaveJobs("b");
+    lanes.announceJob("b");
     expect(lanes.take()).toBeUndefined();
   });
 
@@ -76,7 +76,7 @@ describe("job lanes", () => {
           const lanes = new LaneScheduler(
             Object.fromEntries(weights.map((weight, index) => [`l${index}`, weight])),
           );
-          for (const lane of lanes.names) lanes.open(lane);
+          for (const lane of lanes.names) lanes.markMayHaveJobs(lane);
           const total = weights.reduce((sum, weight) => sum + weight, 0);
           const takenLanes = takeTurns(lanes, total * 3);
           weights.forEach((weight, index) => {

@@ -45,7 +45,7 @@ it("knows a job created by this node immediately, even if a running read misses 
   const { next, poll } = createNextDue(async () => answers.pop()?.promise ?? at(2_000));
   const [first] = answers;
   const polling = poll(0);
-  next.expect(at(2_000));
+  next.noteDueTime(at(2_000));
   first?.resolve(undefined);
   expect([await polling, await poll(1_000), await poll(2_000)]).toEqual([
     false,
@@ -57,7 +57,7 @@ it("knows a job created by this node immediately, even if a running read misses 
 it("stops reading again after the expected job turns out to be gone", async () => {
   const { next, state, poll } = createNextDue(async () => undefined);
   await poll(0);
-  next.expect(at(500));
+  next.noteDueTime(at(500));
   expect([await poll(1_000), await poll(2_000)]).toEqual([false, false]);
   expect(state.reads).toBe(2);
 });
