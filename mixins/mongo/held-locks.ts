@@ -150,7 +150,7 @@ export class HeldLocks {
     if (inheritedLockCalls.length === 0) return currentBranch;
     const branch = {
       ...currentBranch,
-      holds: new Map([...(currentBranch.lockCalls ?? []), ...inheritedLockCalls]),
+      lockCalls: new Map([...(currentBranch.lockCalls ?? []), ...inheritedLockCalls]),
     };
     branches.enterWith(branch);
     return branch;
