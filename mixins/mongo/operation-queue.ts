@@ -49,7 +49,7 @@ export class OperationQueue {
   /** Resolves when all operations that are queued so far have completed. */
   idle: Promise<void> = Promise.resolve();
   /**
-   * The transaction's first failure. `reachedCallback` is true if the transaction's callback has received this error,
+   * The transaction's first failure. `wasTold` is true if the transaction's callback has received this error,
    * and so may throw its own error instead.
    */
   failure: { readonly error: unknown; readonly wasTold: boolean } | undefined;

@@ -84,7 +84,7 @@ export class CallInput {
     this.#root = { params, meta, locals };
     // The contents of the objects in `locals` are not watched, because other calls may share these objects, such as a
     // cache.
-    this.#finder = new ChangeFinder(this.#root, (live) => live !== ctx.locals);
+    this.#finder = new ChangeFinder(this.#root, (target) => target !== ctx.locals);
   }
 
   /**

@@ -15,7 +15,7 @@ const ABSENT = Symbol("absent");
 /** A watched object, with its keys and values as they were at the last scan. */
 export interface WatchedObject {
   /** The application's object itself, which may have changed since the last scan. */
-  readonly live: object;
+  readonly target: object;
   /** The object that contained this object under `key` when a scan found it. It is undefined for the root. */
   readonly parent: WatchedObject | undefined;
   readonly key: string;
@@ -81,7 +81,7 @@ export class ChangeFinder {
     const isReplaced = (watched: WatchedObject): boolean =>
       watched.foundInScan > 0 &&
       listPath({ owner: watched, key: undefined })[0] === member &&
-      callSafely(findCurrentValue, watched) !== watched.live;
+      callSafely(findCurrentValue, watched) !== watched.target;
     if (!allObjects.some(isReplaced)) return;
     const keptObjects = new Set(allObjects.filter((watched) => !isReplaced(watched)));
     for (const { values } of keptObjects)
@@ -90,7 +90,7 @@ export class ChangeFinder {
         if (child) keptObjects.add(child);
       }
     for (const watched of allObjects)
-      if (!keptObjects.has(watched)) this.#watched.delete(watched.live);
+      if (!keptObjects.has(watched)) this.#watched.delete(watched.target);
   }
 
   /**
@@ -108,24 +108,24 @@ export class ChangeFinder {
         ? [currentObject]
         : [];
     return [owner, ...copies].every((watched) =>
-      callSafely((target) => undoChange(target, change), watched.live),
+      callSafely((target) => undoChange(target, change), watched.target),
     );
   }
 
   readonly #update = (watched: WatchedObject): Change[] => {
     const { keys, values } = watched;
-    Object.assign(watched, readContent(watched.live));
+    Object.assign(watched, readContent(watched.target));
     const changes = listChanges(watched, { keys, values }, this.#scanCount);
     const byKey = new Map(changes.map((change) => [change.key, change]));
     // Starts watching all new child objects. This includes an equal copy of an old child, although that is not reported
     // as a change.
-    for (const [index, value] of this.#watchesChildren(watched.live)
+    for (const [index, value] of this.#watchesChildren(watched.target)
       ? watched.values.entries()
       : []) {
       if (!isObject(value) || this.#watched.has(value)) continue;
       const key = watched.keys?.[index] ?? String(index);
       const change = byKey.get(key) ?? byKey.get(undefined);
-      if (!isGetter(watched.live, key))
+      if (!isGetter(watched.target, key))
         this.#add(value, watched, key, change ?? watched.addedBy);
     }
     return changes;
@@ -148,7 +148,7 @@ export class ChangeFinder {
       const content = callSafely(isWatchable, target) && callSafely(readContent, target);
       if (!content) return;
       const watched = {
-        live: target,
+        target,
         parent,
         key,
         addedBy,
@@ -161,7 +161,7 @@ export class ChangeFinder {
     };
     watch(value, parent, key);
     for (const watched of addedObjects)
-      if (this.#watchesChildren(watched.live))
+      if (this.#watchesChildren(watched.target))
         watched.values.forEach((member, index) => {
           if (isObject(member))
             watch(member, watched, watched.keys?.[index] ?? String(index));
@@ -185,7 +185,7 @@ export const isSameField = (a: Change, b: Change): boolean =>
 
 /** Whether the field still has the value that the change has given it. */
 export const hasNewValue = ({ owner, key, after }: Change): boolean =>
-  hasValue(owner.live, key, after);
+  hasValue(owner.target, key, after);
 
 /** Returns the opposite change, with the old and the new value swapped. */
 export const invert = (change: Change): Change => ({
@@ -202,8 +202,8 @@ export function wasRepeated(change: Change): boolean {
   const { owner, key, before, after } = change;
   const isId = typeof after === "string" || (isObject(after) && !isWatchable(after));
   return isDate(after) || (isId && isAddition(change))
-    ? !hasValue(owner.live, key, before)
-    : hasValue(owner.live, key, after);
+    ? !hasValue(owner.target, key, before)
+    : hasValue(owner.target, key, after);
 }
 
 /** Returns the value that is now at the path where the watched object was found. */
@@ -212,7 +212,7 @@ function findCurrentValue(owner: WatchedObject): unknown {
   while (root.parent) root = root.parent;
   return listPath({ owner, key: undefined }).reduce<unknown>(
     (value, key) => (value as Members | undefined)?.[key],
-    root.live,
+    root.target,
   );
 }
 
@@ -264,7 +264,7 @@ function listContent(target: object): unknown[] {
  * Whether the object still has the keys and values of the last scan. This runs for every object in every scan, so it
  * makes no copies of plain objects and arrays.
  */
-function isUnchanged({ live: target, keys, values }: WatchedObject): boolean {
+function isUnchanged({ target, keys, values }: WatchedObject): boolean {
   let index = 0;
   if (keys) {
     for (const key in target)
@@ -285,7 +285,7 @@ function listChanges(
 ): Change[] {
   // A date, map or set is reported as one change of its whole content. So is an array whose length has changed, because
   // its indexes may now refer to other items.
-  if (!keys && (!Array.isArray(owner.live) || values.length !== owner.values.length))
+  if (!keys && (!Array.isArray(owner.target) || values.length !== owner.values.length))
     return [
       {
         owner,
@@ -303,7 +303,7 @@ function listChanges(
     const after = newValues.has(key) ? newValues.get(key) : ABSENT;
     // Array items are compared by identity, because two equal items that swap places are still different rows.
     const isSame = keys ? isEqual(before, after) : Object.is(before, after);
-    return isSame || isGetter(owner.live, key)
+    return isSame || isGetter(owner.target, key)
       ? []
       : { owner, key, before, after, scanNumber };
   });

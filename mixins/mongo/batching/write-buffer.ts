@@ -173,10 +173,10 @@ export class WriteBuffer {
 export function listWrittenIds(
   collection: Collection,
   write: Write,
-  assumeOrdinary = false,
+  assumePlain = false,
 ): DocumentIds {
   if (write.name === "insertOne") return listInsertedIds([write.document]);
-  return isPlainCollection(collection, assumeOrdinary)
+  return isPlainCollection(collection, assumePlain)
     ? listMatchedIds(write.filter)
     : undefined;
 }
