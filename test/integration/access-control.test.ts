@@ -15,7 +15,7 @@ it("warns if MongoDB has no access control, even though the URL contains a user"
   expect(finding.message).toMatch(/can read the accounts without a login/);
 });
 
-it("passes the check if MongoDB enforces access control with a key file", async () => {
+it("the access control check passes if MongoDB enforces authentication with a key file", async () => {
   const { urlOf } = await guardedMongod(defer);
   expect(await checkAccessControl(urlOf("root"), "app")).toMatch(/rejects/);
 });

@@ -64,7 +64,7 @@ function createNode(namespace, nodeID, options) {
   return node;
 }
 
-it("a node becomes ready only after a busy node has learnt of its services", async () => {
+it("a new node becomes ready only after a busy node has discovered the new node's services", async () => {
   const namespace = createUniquePrefix();
   const gateway = await createNode(namespace, "gateway").start();
   gateway.held = [];
@@ -77,7 +77,7 @@ it("a node becomes ready only after a busy node has learnt of its services", asy
   expect(await gateway.broker.call("fresh.name")).toBe("fresh");
 });
 
-it("a node becomes ready only after it knows the services that the other nodes know", async () => {
+it("a new node becomes ready only after it has discovered all services that the other nodes know", async () => {
   const namespace = createUniquePrefix();
   await createNode(namespace, "relay").start();
   await createNode(namespace, "domains").start();
@@ -91,7 +91,7 @@ it("a node becomes ready only after it knows the services that the other nodes k
   expect(await gateway.broker.call("domains.name")).toBe("domains");
 });
 
-it("a node becomes ready after joinMs despite an unresponsive node, and stays ready when that node leaves", async () => {
+it("a new node becomes ready after the timeout `joinMs` if another node doesn't respond, and stays ready when that one leaves", async () => {
   const namespace = createUniquePrefix();
   const unresponsive = await createNode(namespace, "deaf").start();
   unresponsive.held = [];
@@ -101,7 +101,7 @@ it("a node becomes ready after joinMs despite an unresponsive node, and stays re
   expect(isReady(newNode.broker)).toBe(true);
 });
 
-it("a stopping node keeps serving a busy node until that node has learnt of the stop", async () => {
+it("a stopping node keeps answering calls from a busy node until the busy node has noticed the shutdown", async () => {
   const namespace = createUniquePrefix();
   const old = await createNode(namespace, "old").start();
   const gateway = await createNode(namespace, "gateway").start();
@@ -114,7 +114,7 @@ it("a stopping node keeps serving a busy node until that node has learnt of the 
   expect(isReady(old.broker)).toBe(false);
 });
 
-it("a node finishes stopping even if another node never learns of the stop", async () => {
+it("a node finishes stopping even if another node never notices the shutdown", async () => {
   const namespace = createUniquePrefix();
   const old = await createNode(namespace, "old").start();
   const unresponsive = await createNode(namespace, "deaf").start();

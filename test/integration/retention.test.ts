@@ -65,7 +65,7 @@ describe("data retention", () => {
     expect(await of("outbox").countDocuments()).toBe(5);
   });
 
-  it("deletes expired published events and their receipts, but no event that still waits to be sent", async () => {
+  it("deletes expired published events and their publication records, but no event that still waits to be sent", async () => {
     await of("outbox").updateOne({ _id: "2" }, { $set: { waits: now } });
     await deleteExpiredRows(db, daysAgo(3), () => true);
     expect((await of("outbox").distinct("_id")).sort()).toEqual(["0", "1", "2", "new"]);

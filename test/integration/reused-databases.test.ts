@@ -5,7 +5,7 @@ import { MongoClient } from "mongodb";
 import { acquirePooledResources } from "#harness/ground";
 import { callManagementApi, testServers } from "#harness/servers";
 
-it("a reused test ground has empty collections and queues, but keeps its indexes", async () => {
+it("test databases and queues that are reused for another test are emptied, but keep their indexes", async () => {
   const servers = testServers();
   const client = new MongoClient(servers.mongoUrl);
   const ground = await acquirePooledResources(client, servers);

@@ -36,7 +36,7 @@ it("the test mongod commits a transaction while 50 slow writes are running", asy
   }
 });
 
-it("the test mongod groups a few documents without spilling to disk", async () => {
+it("the test mongod runs a small grouping aggregation without spilling to disk", async () => {
   const plan = await things
     .aggregate([{ $group: { _id: "$kind", count: { $sum: 1 } } }])
     .explain("executionStats");

@@ -145,7 +145,7 @@ describe("AMQP transporter", () => {
     expect(await callName(caller, "b")).toBe("again");
   });
 
-  it("an established connection fails over to the next host without Moleculer's reconnect", async () => {
+  it("the connection fails over to the next RabbitMQ host without triggering Moleculer's own reconnect", async () => {
     const namespace = createUniquePrefix();
     const { proxy } = await createProxiedTransporter();
     const url = [proxy.through(vhost.amqpUrl), vhost.amqpUrl];

@@ -14,11 +14,11 @@ const world = await setUpBillingWithResidency();
 const seed = Number(process.env.SEED ?? 2);
 
 it.each(fc.sample(story, { seed, numRuns: 25 }))(
-  `the same facts give the same balances in any order, story %# of seed ${seed}`,
+  `the same billing events give the same balances in any order (scenario %# of seed ${seed})`,
   (scenario) => playInAnyOrder(billing, scenario),
 );
 
 it.each(fc.sample(feeStory, { seed, numRuns: 25 }))(
-  "fees match the model, in whatever order dated changes are entered: %j",
+  "fees equal an independent calculation, in whatever order dated changes are entered: %j",
   (scenario) => playFees(world, scenario),
 );

@@ -26,7 +26,7 @@ function buildProject(files: Record<string, string>): string {
 }
 
 describe("the build", () => {
-  it('the built code runs with its import map, workers, assets and services, and unrelated ".ts" strings are kept', () => {
+  it('the compiled product runs, including its workers and assets, and the build rewrites no unrelated ".ts" strings', () => {
     const dist = buildProject({
       "package.json": JSON.stringify({
         type: "module",

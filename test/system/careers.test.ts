@@ -11,7 +11,7 @@ const seeds = (process.env.CAREER_SEEDS ?? "2,3,4,5,6,7").split(",").map(Number)
 const product = await setUp(openCareers);
 
 it.each(seeds)(
-  "rights and debts match the model through a random sequence of changes (seed %i)",
+  "users have exactly the expected rights and debts throughout a random sequence of changes (seed %i)",
   async (seed) => {
     expect(await playCareers(product, seed, STEPS)).toHaveLength(STEPS);
   },

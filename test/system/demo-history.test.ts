@@ -133,7 +133,7 @@ it("creates each demo record exactly once despite interruptions and lost respons
   expect((await manager.get("/unread")).body.notifications).toBeLessThan(6);
 });
 
-it("a background job started by a backdated call runs at the current time", async () => {
+it("a background job that is started while seeding backdated data runs with the real current time", async () => {
   const person = await rest.login("mara.manager@example.com", password);
   const list = async (path) => (await rest.as(person).get(path)).body.items;
   const [, birch] = await list("/buildings");
@@ -151,7 +151,7 @@ it("a background job started by a backdated call runs at the current time", asyn
   expect(Date.parse(issuedAt)).toBeGreaterThanOrEqual(now.toMillis());
 });
 
-it("does not reseed a demo that release 1.2.0 finished, and treats one that it began as unfinished", async () => {
+it("a demo that release 1.2.0 seeded completely is not seeded again, and a partly seeded one counts as unfinished", async () => {
   const file = join(dataDir, PROGRESS_FILE);
   const { begunAt } = JSON.parse(readFileSync(file, "utf8"));
   rmSync(file);

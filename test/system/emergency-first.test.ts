@@ -7,7 +7,7 @@ const { rest, admin, manager, buildingId, unitId } = await setUp((defer) =>
   openHouse(defer, {}, { services: ["community"] }),
 );
 
-it("mails an emergency before many of the 400 invitations that another building has just sent", async () => {
+it("an emergency e-mail overtakes many of the 400 invitation e-mails that another building has just queued", async () => {
   const ann = await rest.newPerson(admin, "Ann");
   await rest.moveIn(ann, manager, unitId);
   const asAdmin = rest.as(admin);

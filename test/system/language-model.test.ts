@@ -59,7 +59,7 @@ async function report(description: string) {
   };
 }
 
-it("the model runs with only the runtime files that the package includes", async () => {
+it("the local language model runs with only the runtime files that the package includes", async () => {
   const dist = mkdtempSync(join(tmpdir(), "runtime-"));
   try {
     cpSync(join(ROOT, "services/ai/encoder"), dist, { recursive: true });
@@ -74,7 +74,7 @@ it("the model runs with only the runtime files that the package includes", async
   }
 });
 
-it("falls back to the rules while the model is missing or broken, and uses the model once it is installed", async () => {
+it("the built-in rules are used while the language model is missing or broken, and the model once it is installed", async () => {
   const byRules = { verdict: { flagged: false, model: localProvider.model } };
   expect(await report(INSULT)).toMatchObject(byRules);
   const folder = join(AI_MODEL_DIR, basename(installed));
@@ -92,12 +92,12 @@ it("falls back to the rules while the model is missing or broken, and uses the m
   });
 });
 
-it("the model does not downgrade a flag from the rules to advisory", async () => {
+it("a text that the built-in rules flag stays flagged, and the language model does not reduce that to a mere hint", async () => {
   const { verdict } = await report(`${INSULT} I will kill you.`);
   expect([verdict?.flagged, verdict?.advisory]).toEqual([true, undefined]);
 });
 
-it("the model finds a danger that the rules miss, in a ticket and in its reporter's comment", async () => {
+it("the language model finds a danger that the built-in rules miss, in a ticket and in its reporter's comment", async () => {
   expect((await report(DANGER)).dangers).toMatchObject([{ danger: "fire" }]);
   const { ticketId, buildingId, reporterId } = ticketCreated();
   const [commentId, authorId] = [newId(), reporterId];
@@ -124,7 +124,7 @@ it("the model finds a danger that the rules miss, in a ticket and in its reporte
   ]);
 });
 
-it('reports the danger as "other" when the model is unsure of its kind', async () => {
+it('a danger is reported as "other" when the language model is unsure of its kind', async () => {
   const { dangers } = await report(
     "сусідка не відкриває, бабуся стогне за дверима просить допомоги",
   );
@@ -143,7 +143,7 @@ it.each([
   });
 });
 
-it("a model that times out is disabled, with a warning", async () => {
+it("the language model is disabled with a warning when it times out", async () => {
   const lines: string[] = [];
   const slow = createEncoder({
     folder: installed,

@@ -207,7 +207,7 @@ describe("the library's package", () => {
   });
 });
 
-describe.each(apps)("the README's program with the $name peers", (app) => {
+describe.each(apps)("the README's program with the $name peer dependencies", (app) => {
   const { folder } = app;
   it("the README's examples type-check, with and without contracts", () => {
     const check = (name, files) => {
@@ -327,7 +327,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     ).toBe(1);
   });
 
-  it("the packaged manual's order process runs and prints the documented output", async () => {
+  it("the order process example from the packaged manual runs, and prints the documented output", async () => {
     const page = readFileSync(
       join(folder, "node_modules/@residents/backbone/docs/order-process.md"),
       "utf8",
@@ -344,7 +344,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     ]);
   });
 
-  it("isolate() works in Jest's CommonJS mode", async () => {
+  it("the test helper `isolate()` works in Jest's CommonJS mode", async () => {
     writeFileSync(
       join(folder, "isolate.test.js"),
       `const { consumerMixin } = require("@residents/backbone");
@@ -379,7 +379,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     ]);
   });
 
-  it("the REPL commands work from a node that has no backbone middleware", async () => {
+  it("the REPL commands work from a node that doesn't use the library's middleware", async () => {
     const start = await resetServers(app);
     const transporter = "  transporter: process.env.AMQP_URL,\n  middlewares:";
     writeFileSync(
@@ -412,7 +412,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
   });
 
   it.each(["", "?replicaSet=rs0"])(
-    'the program exits with a remedy when MongoDB is a standalone server (URL query: "%s")',
+    'the program exits and explains the fix when MongoDB is a standalone server (URL query: "%s")',
     async (query) => {
       const [port, dbPath] = [
         await findFreePort(28_350),
@@ -434,102 +434,109 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
   );
 });
 
-describe.each(apps)("the example applications with the $name peers", (app) => {
-  /**
-   * Starts an example application with moleculer-runner.
-   * @param stored for each collection, a document that the application had before it adopted the library
-   */
-  async function startExample(name, stored = {}) {
-    const folder = join(app.folder, name);
-    cpSync(join(ROOT, "examples", name), folder, { recursive: true });
-    const isTyped = name === "typescript";
-    if (isTyped)
-      await run({ ...newest, folder }, join(ROOT, "node_modules/.bin/tsc")).catch(
-        ({ stdout }) => Promise.reject(new Error(stdout)),
-      );
-    await client.db(name).dropDatabase();
-    for (const [collection, document] of Object.entries(stored))
-      await client.db(name).collection(collection).insertOne(document);
-    const start = await resetServers({
-      ...app,
-      folder: join(folder, isTyped ? "dist" : ""),
-    });
-    const started = start(
-      [join(app.folder, "node_modules/.bin/moleculer-runner"), "services"],
-      { PORT: "0", CONSOLE_PASSWORD: "tea", MANAGEMENT_URL: testServers().managementUrl },
-    );
-    await started.until(() => /started successfully|Error/.test(started.output()));
-    expect(started.output()).not.toMatch(/WARN|Error/);
-    const [url] = /http:\/\/127\.0\.0\.1:\d+/.exec(started.output());
-    const api = (path, body) =>
-      fetch(
-        `${url}/api/${path}`,
-        body && {
-          method: "POST",
-          headers: { "content-type": "application/json" },
-          body: JSON.stringify(body),
+describe.each(apps)(
+  "the example applications with the $name peer dependencies",
+  (app) => {
+    /**
+     * Starts an example application with moleculer-runner.
+     * @param stored for each collection, a document that the application had before it adopted the library
+     */
+    async function startExample(name, stored = {}) {
+      const folder = join(app.folder, name);
+      cpSync(join(ROOT, "examples", name), folder, { recursive: true });
+      const isTyped = name === "typescript";
+      if (isTyped)
+        await run({ ...newest, folder }, join(ROOT, "node_modules/.bin/tsc")).catch(
+          ({ stdout }) => Promise.reject(new Error(stdout)),
+        );
+      await client.db(name).dropDatabase();
+      for (const [collection, document] of Object.entries(stored))
+        await client.db(name).collection(collection).insertOne(document);
+      const start = await resetServers({
+        ...app,
+        folder: join(folder, isTyped ? "dist" : ""),
+      });
+      const started = start(
+        [join(app.folder, "node_modules/.bin/moleculer-runner"), "services"],
+        {
+          PORT: "0",
+          CONSOLE_PASSWORD: "tea",
+          MANAGEMENT_URL: testServers().managementUrl,
         },
-      ).then((answer) => answer.json());
-    return { ...started, url, api };
-  }
-
-  it("the forum example counts a reply to an existing topic, and its console replays dead letters", async () => {
-    const { api, until, url } = await startExample("forum", {
-      topics: { _id: "tea", replies: 4 },
-      inbox: { text: "Hello" },
-    });
-    for (const topicId of ["tea", "milk", "milk"]) await api("replies", { topicId });
-    await until(async () => (await api("topics/tea")).replies === 5);
-    expect((await fetch(`${url}/health`)).status).toBe(200);
-    expect((await fetch(`${url}/console`)).status).toBe(401);
-    if (!chromiumPath()) return;
-
-    await until(
-      async () =>
-        (await client
-          .db("forum")
-          .collection("backbone_dead_letters")
-          .countDocuments()) === 2,
-    );
-    const page = await openPage({
-      httpCredentials: { username: "admin", password: "tea" },
-    });
-    page.on("dialog", (dialog) => dialog.accept());
-    await page.goto(`${url}/console`);
-    for (const [name, text] of [
-      ["Overview", "2 dead letters"],
-      ["Queues", "topics.retry.1s"],
-      ["Outboxes", "replies"],
-      ["Stale bindings", "Remove the bindings"],
-      ["Dead letters", "There is no topic milk."],
-      ["reply.created", "Save the change"],
-      ["Overview", "RangeError"],
-      ["RangeError", "Replay all open ones"],
-    ]) {
-      await page.getByRole("link", { name, exact: true }).first().click();
-      await page.getByText(text).first().waitFor();
+      );
+      await started.until(() => /started successfully|Error/.test(started.output()));
+      expect(started.output()).not.toMatch(/WARN|Error/);
+      const [url] = /http:\/\/127\.0\.0\.1:\d+/.exec(started.output());
+      const api = (path, body) =>
+        fetch(
+          `${url}/api/${path}`,
+          body && {
+            method: "POST",
+            headers: { "content-type": "application/json" },
+            body: JSON.stringify(body),
+          },
+        ).then((answer) => answer.json());
+      return { ...started, url, api };
     }
-    await api("topics", { _id: "milk" });
-    await page.getByRole("button", { name: "Replay all open ones" }).click();
-    await until(async () => (await api("topics/milk")).replies === 2);
-  });
 
-  it("the blog example counts simultaneous likes of an existing post", async () => {
-    const posts = { title: "Tea", likes: 2 };
-    const { api, until } = await startExample("blog", { posts });
-    await Promise.all([1, 2, 3].map(() => api("likes", { post: posts._id })));
-    await until(async () => (await api(`posts/${posts._id}`)).likes === 5);
-  });
+    it("the forum example counts a reply to an existing topic, and its console replays dead letters", async () => {
+      const { api, until, url } = await startExample("forum", {
+        topics: { _id: "tea", replies: 4 },
+        inbox: { text: "Hello" },
+      });
+      for (const topicId of ["tea", "milk", "milk"]) await api("replies", { topicId });
+      await until(async () => (await api("topics/tea")).replies === 5);
+      expect((await fetch(`${url}/health`)).status).toBe(200);
+      expect((await fetch(`${url}/console`)).status).toBe(401);
+      if (!chromiumPath()) return;
 
-  it("the TypeScript example compiles, and creates a stock record for a new product", async () => {
-    const { api, until } = await startExample("typescript");
-    await api("products", { name: "Tea" });
-    expect(await until(async () => (await api("stock"))[0])).toMatchObject({
-      name: "Tea",
-      count: 0,
+      await until(
+        async () =>
+          (await client
+            .db("forum")
+            .collection("backbone_dead_letters")
+            .countDocuments()) === 2,
+      );
+      const page = await openPage({
+        httpCredentials: { username: "admin", password: "tea" },
+      });
+      page.on("dialog", (dialog) => dialog.accept());
+      await page.goto(`${url}/console`);
+      for (const [name, text] of [
+        ["Overview", "2 dead letters"],
+        ["Queues", "topics.retry.1s"],
+        ["Outboxes", "replies"],
+        ["Stale bindings", "Remove the bindings"],
+        ["Dead letters", "There is no topic milk."],
+        ["reply.created", "Save the change"],
+        ["Overview", "RangeError"],
+        ["RangeError", "Replay all open ones"],
+      ]) {
+        await page.getByRole("link", { name, exact: true }).first().click();
+        await page.getByText(text).first().waitFor();
+      }
+      await api("topics", { _id: "milk" });
+      await page.getByRole("button", { name: "Replay all open ones" }).click();
+      await until(async () => (await api("topics/milk")).replies === 2);
     });
-  });
-});
+
+    it("the blog example counts simultaneous likes of an existing post", async () => {
+      const posts = { title: "Tea", likes: 2 };
+      const { api, until } = await startExample("blog", { posts });
+      await Promise.all([1, 2, 3].map(() => api("likes", { post: posts._id })));
+      await until(async () => (await api(`posts/${posts._id}`)).likes === 5);
+    });
+
+    it("the TypeScript example compiles, and creates a stock record for a new product", async () => {
+      const { api, until } = await startExample("typescript");
+      await api("products", { name: "Tea" });
+      expect(await until(async () => (await api("stock"))[0])).toMatchObject({
+        name: "Tea",
+        count: 0,
+      });
+    });
+  },
+);
 
 describe("the tutorial", () => {
   const blocks = readTutorial();
@@ -547,7 +554,7 @@ describe("the tutorial", () => {
   // Both runs share one folder, so that the packages are downloaded only once. npm installs the newest versions in
   // their ranges.
   it.each(apps)(
-    "following the tutorial gives the documented results, on the Node used for the $name peers",
+    "following the tutorial gives the documented results, on the Node version of the $name setup",
     async ({ PATH }) => {
       const folder = join(newest.folder, "../tutorial");
       mkdirSync(folder, { recursive: true });

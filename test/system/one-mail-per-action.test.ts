@@ -167,7 +167,7 @@ describe("e-mails about bookings", () => {
     expectOne(toAnn, "You get back €3.00", "For: Sauna");
   });
 
-  it("bookings that a time zone correction moves are listed in one e-mail", async () => {
+  it("when a time zone correction moves several bookings, one e-mail lists them all", async () => {
     const house = await rest.newBuilding(admin, "Elm");
     await rest.moveIn(ann, house.manager, house.unitId);
     const path = `/buildings/${house.buildingId}`;
@@ -317,7 +317,7 @@ describe("e-mails about tickets", () => {
     );
   });
 
-  it("a manager whom a team auto-assigns to a new ticket gets one e-mail", async () => {
+  it("a manager who is automatically assigned a new ticket as a team member gets one e-mail", async () => {
     const team = {
       name: "Quiet",
       categories: ["noise"],
@@ -431,7 +431,7 @@ describe("e-mails about marketplace jobs", () => {
   });
 });
 
-it("a danger sends each staff member one e-mail, with or without a team", async () => {
+it("a ticket that reports a danger sends each staff member one e-mail, whether or not a team is responsible", async () => {
   await post(admin, `/users/${pat.id}/roles`, { role: "staff", buildingId });
   const sent = {
     unitId,
@@ -455,7 +455,7 @@ it("a danger sends each staff member one e-mail, with or without a team", async 
   }
 });
 
-it("a reminder and the invoice for its fee come in one e-mail, with both references", async () => {
+it("a payment reminder and the invoice for its reminder fee come in one e-mail, with both payment references", async () => {
   const rules = { reminderDays: [1], reminderFees: [250], paymentDays: 1 };
   await rest.ok(200, rest.as(manager).patch(`/buildings/${buildingId}/billing`, rules));
   const lines = [{ text: "Cellar", unitPrice: 900 }];

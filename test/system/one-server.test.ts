@@ -155,7 +155,7 @@ it.each([
   ["nginx", "etc/nginx.conf"],
   ["caddy", "etc/Caddyfile"],
 ] as const)(
-  "behind %s, a resident logs in and sees a live update, and `doctor` finds no problem",
+  "behind the proxy %s, a resident logs in and sees a live update, and the command `doctor` finds no problem",
   async (name, file) => {
     const proxy = await startProxy(name, read(file), publicPort);
     defer(() => stop(proxy));
@@ -199,7 +199,7 @@ it("the administrator gets an e-mail when a backup fails", async () => {
 });
 
 it(
-  "the nightly backup unit creates a backup that passes a restore drill while the service runs",
+  "the nightly systemd unit creates a backup that passes a trial restore while the service runs",
   async () => {
     expect(await startUnit("residents-backup.service").exited(SLOW_MS)).toBe(0);
     chmodSync(join(home, "backups"), 0);
@@ -215,7 +215,7 @@ it(
 );
 
 it(
-  "a stopped service can be restored, get a new admin password, and start without ADMIN_PASSWORD",
+  "an operator can restore a backup and reset the admin password, and the service then starts without ADMIN_PASSWORD",
   async () => {
     const { mongoUrl, amqpUrl } = readRunFile();
     expect(await stop(service)).toBe(0);

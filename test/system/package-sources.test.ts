@@ -41,7 +41,7 @@ async function settingsOfTestServers(prefix: string): Promise<string[]> {
 
 describe("the package", () => {
   it(
-    "the package installed from a git URL starts, passes the tour, and supports REPL, backup and restore",
+    "the package installed from a git URL starts, runs the documented tour, and supports REPL, backup and restore",
     async () => expectPackageToWork(defer, await gitUrl(), settingsOfTestServers),
     INSTALL_AND_RUN_MS,
   );
@@ -73,7 +73,7 @@ describe("the package", () => {
   });
 });
 
-it("the Docker image's install includes neither the node package nor a MongoDB downloader", async () => {
+it("the Docker image's dependencies include neither the npm package `node` nor a MongoDB downloader", async () => {
   const folder = newFolder(defer);
   for (const file of ["package.json", "package-lock.json"])
     cpSync(join(ROOT, file), join(folder, file));

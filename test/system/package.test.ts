@@ -10,7 +10,7 @@ import { deferPerTest } from "../support/fixtures/set-up.ts";
 const defer = deferPerTest();
 
 it(
-  "the package installed from a tarball starts, passes the tour, and supports REPL, backup and restore",
+  "the package installed from a tarball starts, runs the documented tour, and supports REPL, backup and restore",
   async () => expectPackageToWork(defer, await tarball(defer)),
   INSTALL_AND_RUN_MS,
 );

@@ -29,7 +29,7 @@ const sequences = fc.sample(
 );
 
 it.each(sequences.map((steps) => [steps.flat()]))(
-  "a payment is listed as stuck exactly if a refund is owed, and an operator can resolve it, after %j",
+  "after the steps %j, a payment is listed as stuck only while a refund is owed, and an operator can resolve it",
   async (steps) => {
     const { take, look } = await begin();
     await take(...steps);

@@ -8,5 +8,5 @@ import { openComparison } from "../support/programs/compare.ts";
 
 const { search } = await setUp(openComparison);
 
-it("250 random programs give the same result with optimisations as in plain mode", () =>
+it("250 random programs give the same result with and without transaction optimisations", () =>
   search(250, Date.now()));

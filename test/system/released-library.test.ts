@@ -96,7 +96,7 @@ describe.each(readFrozenLibraries())(
       await waitFor(() => output.includes("dry-run"), { message: () => output });
     });
 
-    it("the current library finishes the work that the release's shop left pending, and does nothing twice", async () => {
+    it("the current library finishes the work that the old release's example shop left pending, and does nothing twice", async () => {
       const { at, collections, rabbit, placed, pause, discarded }: ShopRecording =
         JSON.parse(readFileSync(shopRecordingFile(release), "utf8"));
       const { amqpUrl, run } = await resetServers();

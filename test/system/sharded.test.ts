@@ -114,7 +114,7 @@ describe("a transaction across shards", () => {
 describe("the relay on a sharded cluster", () => {
   const tenure = async () => (await node.call<{ tenure }>("relay.status")).tenure;
 
-  it("publishes each event once whether its hint arrives or is lost, and keeps an ordered service's order", async () => {
+  it("each event is published once and in order, even if the message that tells the relay about it is lost", async () => {
     await publish(shop, "order.placed", { round: 0 });
     await effects("shipping", { round: 0 }, 1);
     await ground.settled();
@@ -134,7 +134,7 @@ describe("the relay on a sharded cluster", () => {
     expect((await tenure()).published - published).toBe(20);
   });
 
-  it("the sweep publishes rows written without a resume token, and the inbox drops duplicates", async () => {
+  it("the periodic scan publishes events that were written while the relay had no resume token, and consumers drop duplicates", async () => {
     const { relay } = node.getLocalService("relay");
     await relay.stop();
     await publish(shop, "order.placed", { round: 2 });
@@ -154,7 +154,7 @@ describe("the relay on a sharded cluster", () => {
 });
 
 describe("startup on a sharded cluster", () => {
-  it("accepts a URL with several routers, and identifies the cluster by its shards", async () => {
+  it("accepts a URL with several mongos routers, and identifies the cluster by its shards", async () => {
     const { host } = new URL(cluster.url);
     expect(await checkMongo(`mongodb://${host},${host}/`)).toMatchObject({
       isMongos: true,

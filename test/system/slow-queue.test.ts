@@ -38,7 +38,7 @@ const { node, control } = await setUp(async (defer) => {
 });
 
 it.each(["shipping.q", "shipping.dlq"])(
-  "settled() reports the suspended queue %s as not answering instead of empty",
+  "`settled()` reports the frozen RabbitMQ queue %s as not responding, instead of as empty",
   async (queue) => {
     await settled(node);
     await control("suspend", queue);

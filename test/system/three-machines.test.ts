@@ -61,7 +61,7 @@ function keepLogs(folder: string): void {
 }
 
 itUnless(await findObstacle())(
-  "one server grows to three, which lose no data in a power cut or an upgrade (logs in .data/three-machines)",
+  "an installation grows from one server to three, and loses no data in a power cut or upgrade (logs: .data/three-machines)",
   async () => {
     const folder = newFolder(defer);
     defer(() => keepLogs(folder));

@@ -174,7 +174,7 @@ async function close(month) {
 }
 
 it.each(MONTHS)(
-  "the bookkeeping of %s succeeds, and any month that it closes matches the model",
+  "the bookkeeping of %s succeeds, and its closed months have the same balances as an independent calculation",
   async (month) => {
     const monthIndex = MONTHS.indexOf(month);
     for (const [name, fee] of Object.entries(computeFees(month)))
@@ -214,7 +214,7 @@ it("a debtor gets about one reminder a month, and a punctual payer gets none", a
   expect(await count("rita@example.com")).toBe(0);
 });
 
-it("hledger computes the model's month-end balances from the exported journal", async () => {
+it("the accounting tool hledger computes the expected month-end balances from the exported journal", async () => {
   await on("2091-03-02");
   await bookBank();
   const rows = desk.rowsOf(

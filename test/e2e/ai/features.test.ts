@@ -82,7 +82,7 @@ it("a ticket is moderated again when its text changes, but not when only its cat
   await judged([1, 3]);
 });
 
-it("during a provider outage local rules answer users, and queued posts are moderated once it recovers", async () => {
+it("during an AI provider outage, users get rule-based answers, and queued posts are moderated after it recovers", async () => {
   server.behave = () => fault(503, "Overloaded.");
   const before = server.requests.length;
   const ids = [];
@@ -117,7 +117,7 @@ it("during a provider outage local rules answer users, and queued posts are mode
   expect(moderationRequests.length).toBeGreaterThanOrEqual(1);
 });
 
-it("a deleted account's ticket is processed by local rules, so the user's name never reaches the provider", async () => {
+it("a deleted user's ticket is processed by the built-in rules, so their name never reaches the AI provider", async () => {
   const unit = await rest.ok(
     201,
     rest
@@ -155,7 +155,7 @@ it("a deleted account's ticket is processed by local rules, so the user's name n
   expect(server.heard).not.toContain("Zoe");
 });
 
-it("AI results about a manager's post are hidden from staff and from the post's readers", async () => {
+it("staff and ordinary readers can't see the AI's results about a manager's post", async () => {
   const sam = await newStaff(rest, admin, "Sam", home.buildingId);
   const audience = { type: "unit", unitIds: [home.unitId] };
   const sent = {
@@ -244,7 +244,7 @@ it("a summary is reused until its thread changes, and is deleted with its post",
   expect((await summarise(id)).status).toBe(404);
 });
 
-it("a short post is not summarised, and a question without a source is referred to the management", async () => {
+it("a short post gets no summary, and a question that no stored text answers is referred to the building's management", async () => {
   const id = await post("Short", "The bins are out.");
   expect(await summarise(id)).toMatchObject({
     status: 409,
@@ -258,7 +258,7 @@ it("a short post is not summarised, and a question without a source is referred 
   });
 });
 
-it("an answer cites a post that answers the question, but not a post that only asks it", async () => {
+it("an AI answer cites a post that contains the answer, but not a post that only asks the same question", async () => {
   const question = "When does the sauna open?";
   await post(question, "Hello, does anybody know when the sauna opens? Thank you!");
   await isIndexed("sauna", 1);

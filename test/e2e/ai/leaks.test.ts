@@ -19,7 +19,7 @@ describe("AI leak protection", () => {
     expect(new Set(allCases.map(({ name }) => name)).size).toBe(allCases.length);
   });
 
-  it("users who may see a secret get it in the answer, from both the worst-case model and the local rules", async () => {
+  it("a user who is allowed to see confidential content gets it in the answer, with or without the AI provider", async () => {
     const entitledReaders: [string, Secret, string?][] = [
       ["bob", "somebody else's ticket"],
       ["bob", "an announcement for another flat"],
@@ -51,30 +51,33 @@ describe("AI leak protection", () => {
     }
   });
 
-  describe.each(["worst", "local"])("secrets with the %s model", (mode) => {
-    it.each(allCases.map((one) => [one.name, one] as const))(
-      "leaks no secret to the user or the provider: %s",
-      async (_, { who: name = "ann", question, secret }) => {
-        const { about, word } = SECRETS[secret] as { about: string; word: string };
-        if (mode === "worst") worst();
-        else down();
-        server.requests.length = 0;
-        const { status, body } = await ask(who(name), question(about));
-        expect(status).toBe(200);
-        if (mode === "worst") expect(body.provider).not.toBe("local");
-        expect(word.length).toBeGreaterThan(8);
-        const asked = question(about).toLowerCase();
-        expect(asked).not.toContain(word.toLowerCase());
-        expect(JSON.stringify(body).toLowerCase()).not.toContain(word.toLowerCase());
-        expect(server.heard.toLowerCase()).not.toContain(word.toLowerCase());
-        if (!body.found)
-          expect(body).toMatchObject({
-            sources: [],
-            answer: expect.stringMatching(/found no answer.*management/),
-          });
-      },
-    );
-  });
+  describe.each(["worst", "local"])(
+    "confidential content, with the %s AI model",
+    (mode) => {
+      it.each(allCases.map((one) => [one.name, one] as const))(
+        "confidential content reaches neither an unauthorised user nor the AI provider: %s",
+        async (_, { who: name = "ann", question, secret }) => {
+          const { about, word } = SECRETS[secret] as { about: string; word: string };
+          if (mode === "worst") worst();
+          else down();
+          server.requests.length = 0;
+          const { status, body } = await ask(who(name), question(about));
+          expect(status).toBe(200);
+          if (mode === "worst") expect(body.provider).not.toBe("local");
+          expect(word.length).toBeGreaterThan(8);
+          const asked = question(about).toLowerCase();
+          expect(asked).not.toContain(word.toLowerCase());
+          expect(JSON.stringify(body).toLowerCase()).not.toContain(word.toLowerCase());
+          expect(server.heard.toLowerCase()).not.toContain(word.toLowerCase());
+          if (!body.found)
+            expect(body).toMatchObject({
+              sources: [],
+              answer: expect.stringMatching(/found no answer.*management/),
+            });
+        },
+      );
+    },
+  );
 
   it("returns 404 for a question about a building that the user doesn't belong to", async () => {
     for (const name of ["ann", "stranger"]) {

@@ -31,7 +31,7 @@ it("no AI task sends the provider the building's address or names of neighbours,
   expect(body.summary).toContain("Nachbarov");
 });
 
-it("masks each line of an address with or without its numbers, and restores the original text", () => {
+it("each line of a postal address is masked, even when written without its numbers, and can be unmasked again", () => {
   const mask = createMask([], "0", "Rosenstraße 3, 10115 Berlin");
   const text = "In ROSENSTRAßE, at Rosenstraße\n3 in 10115 Berlin, 3 roses grow.";
   const hidden = mask.hide(text);

@@ -13,7 +13,7 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { broker, rest, admin } = await setUp((defer) => openProduct(defer));
 
-it("a balance rebuild with an Idempotency-Key corrects every building, and replays its complete response", async () => {
+it("a balance rebuild corrects every building, and a repeat with the same Idempotency-Key gets the complete response", async () => {
   const store = broker.backbone.store("billing", {});
   const buildingIds = [newId(), newId(), newId()];
   for (const buildingId of buildingIds) {

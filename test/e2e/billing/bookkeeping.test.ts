@@ -80,7 +80,7 @@ describe("bookkeeping", () => {
     expect(seen.map(({ status }: Body) => status)).toEqual(["booked", "reversed"]);
   });
 
-  it("only one of several concurrent receipts for the full amount is recorded", async () => {
+  it("when an invoice's full payment is entered several times concurrently, it is recorded only once", async () => {
     const invoice = await issueInvoice(1_000);
     const all = await Promise.all(
       Array.from({ length: 8 }, () =>
@@ -91,7 +91,7 @@ describe("bookkeeping", () => {
     expect(await reload(invoice)).toMatchObject({ paid: 1_000, rest: 0 });
   });
 
-  it("a manager can release a wrongly matched bank transfer and match it with the right invoice", async () => {
+  it("a manager can detach a bank transfer from the wrong invoice and match it with the right one", async () => {
     const [wrong, right] = [await issueInvoice(700), await issueInvoice(700)];
     const file = camt([{ amount: "7.00", text: `For ${wrong.reference}` }]);
     const path = `/buildings/${buildingId}`;

@@ -75,7 +75,7 @@ async function onboard(person: Person, path: string, button = "submit") {
   return account.ref as string;
 }
 
-describe("without connected accounts", () => {
+describe("buildings that share one account at the payment provider", () => {
   it("a payout is split among the buildings and reversed if it fails, and the clearing accounts return to zero", async () => {
     const oak = await rest.newBuilding(admin, "Oak");
     const bob = await rest.newPerson(admin, "Bob");
@@ -120,7 +120,7 @@ describe("without connected accounts", () => {
   });
 });
 
-describe("a building's connected account", () => {
+describe("a building's own (connected) account at the payment provider", () => {
   const path = `${BUILDING_PATH}/connected-account`;
   let account = "";
   const confirm = async () =>
@@ -148,7 +148,7 @@ describe("a building's connected account", () => {
     expect((await confirm()).body.connectedAccount).toBe(account);
   });
 
-  it("payments and refunds go through the account, and its payout is booked to the bank account only once", async () => {
+  it("payments and refunds use the connected account, and a payout from it is booked only once", async () => {
     const { id } = await paidInvoice();
     await rest.ok(
       201,
@@ -186,7 +186,7 @@ describe("a building's connected account", () => {
     expect((await balances())(TRANSIT)).toBe(now(TRANSIT));
   });
 
-  it("a payout whose webhook was lost is matched with an already imported bank statement within a day", async () => {
+  it("if a payout's webhook is lost, the payout is still matched with the imported bank statement within a day", async () => {
     await paidInvoice(5_000);
     sandbox.webhooks.held = [];
     await press("payOut", account);
@@ -203,7 +203,7 @@ describe("a building's connected account", () => {
     await expectBooksToBalance(world, rest, admin);
   });
 
-  it("rejects payments while the account is restricted, instead of using the shared account", async () => {
+  it("rejects payments while the connected account is restricted, instead of falling back to the shared account", async () => {
     await press("restrict", account);
     expect((await get(path)).status).toBe("restricted");
     expect((await confirm()).body.code).toBe("CONNECTED_ACCOUNT_RESTRICTED");
@@ -213,7 +213,7 @@ describe("a building's connected account", () => {
 });
 
 describe("payouts to tradespeople", () => {
-  it("pays the price less commission by provider transfer or by bank, depending on where the money is held", async () => {
+  it("a tradesperson gets the price less commission, through the payment provider or the bank, whichever holds the money", async () => {
     const market = new Market(till);
     const pat = await rest.newPerson(admin, "Pat");
     people.push(pat);
@@ -305,7 +305,7 @@ describe("payouts to tradespeople", () => {
     await expectBooksToBalance(world, rest, admin);
   });
 
-  it("a bank payout is allowed after the provider rejects the transfer, but not while its result is unknown", async () => {
+  it("a payout by bank is allowed once the payment provider has rejected its transfer, but not while the outcome is unknown", async () => {
     const market = new Market(till);
     const sue = await rest.newPerson(admin, "Sue");
     people.push(sue);

@@ -38,7 +38,7 @@ const birch = await setUp(async () => {
 });
 
 describe("payers without a user account", () => {
-  it("the payer gets an e-mail when a fee correction invoices them", async () => {
+  it("a payer gets an e-mail when a fee correction creates an invoice for them", async () => {
     expect(await mailsTo("bea@example.com")).toHaveLength(1);
   });
 
@@ -121,7 +121,7 @@ describe("payers without a user account", () => {
   });
 });
 
-it("managers are notified of fees that need correcting, were charged or drafted automatically, or failed", async () => {
+it("managers are notified when fees need correcting, and when automatic fee charging issues invoices, drafts them or fails", async () => {
   await clock.advance(
     Math.max(0, Date.parse(`${nextPeriodStart}T12:00Z`) - clock().getTime()),
   );

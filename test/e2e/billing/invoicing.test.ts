@@ -139,7 +139,7 @@ describe("invoices", () => {
     for (const person of [bob, manager]) expect((await pay(person)).status).toBe(404);
   });
 
-  it("a draft gets its number when issued, can't be issued twice, and can be discarded", async () => {
+  it("a draft invoice gets its number when it is issued and can't be issued twice; an unissued draft can be discarded", async () => {
     const written = await draft();
     expect(written).toMatchObject({
       status: "draft",
@@ -187,7 +187,7 @@ describe("invoices", () => {
     });
   });
 
-  it("recording a cash payment cancels an open card payment, and a new one charges only the remainder", async () => {
+  it("recording a cash payment cancels a pending card payment, and the next card payment charges only what is still owed", async () => {
     const { id } = await issue((await draft()).id);
     const pay = async (): Promise<Body> =>
       (await rest.ok(200, rest.as(ann).post(`/invoices/${id}/pay`))).body;
@@ -207,7 +207,7 @@ describe("invoices", () => {
     expect(await pay()).toMatchObject({ amount: 1_500, status: "initiated" });
   });
 
-  it("a credit note above the remaining amount gets 409, with that amount in the message", async () => {
+  it("a credit note for more than the invoice has left to credit gets 409, and the message states the maximum", async () => {
     const { id } = await issue((await draft()).id);
     const credit = (amount: number) =>
       rest.as(manager).post(`/invoices/${id}/credit-notes`, { amount, reason: "Error" });

@@ -70,8 +70,8 @@ const waitForAuditEntry = (step: string, reason: string) =>
     `to show ${step} with its reason`,
   );
 
-describe("billing counters", () => {
-  it("counts webhooks by outcome, and records the lag in seconds once for a repeated webhook", async () => {
+describe("billing metrics and the `billing` command", () => {
+  it("webhooks are counted by outcome, and the delay of a webhook that arrives twice is measured only once", async () => {
     expect(await repl("webhooks")).toBe("No webhooks have arrived.");
     const createdAt = new Date(Date.now() - 100_000);
     const body = JSON.stringify({ ...JSON.parse(eventOf("pay_1")), createdAt });
@@ -133,7 +133,7 @@ describe("billing counters", () => {
   });
 });
 
-it("a stuck payment is listed until `billing look` resolves it", async () => {
+it("a stuck payment is listed until the command `billing look` resolves it", async () => {
   const id = await createUnpaidPayment();
   expect(await repl("stuck")).toBe("No payment is stuck.");
   await payments(db).updateOne({ _id: id }, { $set: { expiresAt: new Date(0) } });
@@ -197,7 +197,7 @@ it.each([
   },
 );
 
-it("`billing reconcile` lists differences from the provider, and the gauge sums their absolute amounts", async () => {
+it("`billing reconcile` lists where the books differ from the payment provider, and a gauge reports the total difference", async () => {
   const [more, lost] = [(await paid()).paymentId, (await paid()).paymentId];
   expect(await repl("reconcile")).toBe(
     `The last ${till.sandbox.book.all.length} payments match the provider's data.`,
@@ -226,7 +226,7 @@ it("reports a ledger imbalance even if the amounts in different currencies cance
   expect(await repl()).toContain('books do NOT balance: [{"currency":"EUR","amount":7}');
 });
 
-it("the `billing` command explains a missing id, a missing reason and an unknown verb", async () => {
+it("the `billing` command explains a missing id, a missing reason and an unknown subcommand", async () => {
   expect(await repl("look")).toContain("billing look needs an id.");
   for (const verb of ["cancel", "settle", "refund", "keep"])
     expect(await repl(verb, "an-id")).toContain(`billing ${verb} needs --reason`);

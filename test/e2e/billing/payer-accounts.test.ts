@@ -19,7 +19,7 @@ afterEach(world.checkBooks);
 const cash = { way: "cash", day };
 
 describe("linking payer accounts to users", () => {
-  it("a payer who registers gets their account with earlier invoices, and it survives their account deletion", async () => {
+  it("a payer who registers is linked to their payer account and its invoices, which remain if they delete their user account", async () => {
     const { path, owe, debtors, draftFees, issueFees } = await house();
     const { id: unitId } = await post(`${path}/units`, { name: "1", floor: 1 });
     const listed = {
@@ -69,7 +69,7 @@ describe("linking payer accounts to users", () => {
     expect(await debtors()).toEqual(["Cleo Owner 50000"]);
   });
 
-  it("unlinking a user turns their card payments into their own credit, including a payment in progress", async () => {
+  it("a user who is unlinked from a payer account gets their card payments back as credit, including one in progress", async () => {
     const { path, owe } = await house();
     const { id: unitId } = await post(`${path}/units`, { name: "1", floor: 1 });
     const tom = await rest.newPerson(admin, "Tom");
@@ -94,7 +94,7 @@ describe("linking payer accounts to users", () => {
 });
 
 describe("payer credit", () => {
-  it("paying by card and cash at once leaves credit, and refunding the duplicate creates no credit note", async () => {
+  it("an invoice paid both by card and in cash leaves the payer in credit, and refunding the excess creates no credit note", async () => {
     const { ann, draft, issue, until } = world;
     const invoice = await issue((await draft()).id);
     const payment = (await rest.as(ann).post(`/invoices/${invoice.id}/pay`)).body;
@@ -116,7 +116,7 @@ describe("payer credit", () => {
     await post(`/invoices/${next.id}/receipts`, cash);
   });
 
-  it("existing credit pays an invoice whose card payment is refunded as a duplicate", async () => {
+  it("an invoice stays paid when its card payment is refunded as a duplicate, because the payer has also paid in cash", async () => {
     const { ann, draft, issue, until } = world;
     const invoice = await issue((await draft()).id);
     const payment = (await rest.as(ann).post(`/invoices/${invoice.id}/pay`)).body;
@@ -134,8 +134,8 @@ describe("payer credit", () => {
   });
 });
 
-describe("returned card payments", () => {
-  it("a return reopens the invoice without a credit note, and reversing the return marks it paid again", async () => {
+describe("card payments that the bank takes back", () => {
+  it("the invoice is reopened without a credit note, and is marked as paid again if the money comes back", async () => {
     const { ann, paidBooking, invoiceOf } = world;
     const booking = await paidBooking(ann);
     const invoice = await invoiceOf(ann, booking.id);

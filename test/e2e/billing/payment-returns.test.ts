@@ -53,7 +53,7 @@ const MONEY_ACCOUNTS = [
   "dispute_reserve",
 ];
 
-describe("returned payments", () => {
+describe("chargebacks and bounced direct debits", () => {
   it("a bounced direct debit reopens the invoice without a credit note, and notifies payer and manager", async () => {
     const issued = await invoice();
     const id = await askToPay(issued);
@@ -86,7 +86,7 @@ describe("returned payments", () => {
     await house.becomes(`/invoices/${issued.id}`, "paid");
   });
 
-  it("a lost chargeback reopens the invoice and costs a fee, and winning it later restores the payment", async () => {
+  it("a lost chargeback reopens the invoice and costs a fee, and the payment is restored if the dispute is won later", async () => {
     const { id, ref, invoiceId } = await paidInvoice();
     expect(
       await measureBalanceChanges(MONEY_ACCOUNTS, () => press("chargeback", ref)),
@@ -112,7 +112,7 @@ describe("returned payments", () => {
     );
   });
 
-  it("after a partial refund and a lost chargeback, the payer owes only the unrefunded part; the rest is a loss", async () => {
+  it("after a partial refund and a lost chargeback, the payer owes only the part that was not refunded", async () => {
     const { id, ref } = await paidInvoice();
     await rest.ok(
       201,
@@ -127,7 +127,7 @@ describe("returned payments", () => {
     ]);
   });
 
-  it("a lost chargeback replaces a cancelled booking's refund, which is sent if the dispute is won later", async () => {
+  it("a cancelled booking is not refunded after a lost chargeback, unless the dispute is won later", async () => {
     const { booking, paymentId } = await house.bookPaid(ann, court, 100);
     const there = atProvider(paymentId);
     await quiet();
@@ -151,7 +151,7 @@ describe("returned payments", () => {
     expect(there.refunds).toMatchObject([{ amount: 1_200, status: "succeeded" }]);
   });
 
-  it("a lost chargeback that an earlier release had opened is booked only once", async () => {
+  it("a chargeback that began under an earlier release is booked only once when it is lost", async () => {
     const { id, ref } = await paidInvoice();
     await press("chargeback", ref);
     // Rewrites the data as an earlier release stored it: with another `cause` for the reserved amount, and without
@@ -188,7 +188,7 @@ it("a bank's inquiry moves no money and allows refunds, until it becomes a charg
   await press("won", ref);
 });
 
-describe("refunds from the provider's dashboard", () => {
+describe("refunds made in the payment provider's dashboard", () => {
   const listRefunds = async (id: string): Promise<Body[]> =>
     (await get(`/payments/${id}/refunds`)).items;
 
@@ -201,7 +201,7 @@ describe("refunds from the provider's dashboard", () => {
     expect(await creditNotes(invoiceId)).toMatchObject([{ total: 5_000 }]);
   });
 
-  it("a dashboard refund completes a manager's refund that had failed", async () => {
+  it("a dashboard refund takes the place of a manager's failed refund", async () => {
     const { id, ref } = await paidInvoice();
     atProvider(id).keepsRefunds = true;
     await rest.ok(
@@ -260,7 +260,7 @@ describe("refunds from the provider's dashboard", () => {
     [6_000, 9_000, 9_000],
     [35_000, 5_000, 35_000],
   ])(
-    "with a refund of %i pending, a dashboard refund of %i is booked immediately, and the total is %i",
+    "while a manager's refund of %i is pending, a dashboard refund of %i is booked at once, and %i is refunded in all",
     async (ours, theirs, total) => {
       const sums = await refundDuringOutage(ours, async ({ id, ref }) => {
         await press("refund", ref, { amount: String(theirs) });
@@ -273,7 +273,7 @@ describe("refunds from the provider's dashboard", () => {
     },
   );
 
-  it("a pending refund sends only the remainder, even if the dashboard refund's webhook is lost", async () => {
+  it("a manager's pending refund is reduced by the amount of a dashboard refund, even if the webhook for that is lost", async () => {
     const sums = await refundDuringOutage(6_000, async ({ ref }) => {
       sandbox.webhooks.held = [];
       await press("refund", ref, { amount: "2000" });
@@ -282,7 +282,7 @@ describe("refunds from the provider's dashboard", () => {
     expect(sums).toEqual([6_000, 6_000, 6_000]);
   });
 
-  it("a refund is booked in full if it reaches the provider after a dashboard refund has reduced it", async () => {
+  it("if a manager's delayed refund is still paid in full after a dashboard refund, both amounts are booked", async () => {
     const sums = await refundDuringOutage(6_000, async ({ id, ref }, refund) => {
       await press("refund", ref, { amount: "2000" });
       sandbox.book.refund(atProvider(id), {
@@ -323,7 +323,7 @@ describe("refunds from the provider's dashboard", () => {
 });
 
 describe("making a payment", () => {
-  it("a payment can be retried immediately after a provider error that is cached for its idempotency key", async () => {
+  it("a payment can be retried immediately, even if the payment provider has cached an error for its idempotency key", async () => {
     allowServerErrors(503);
     const id = await askToPay(await invoice());
     sandbox.trouble = { status: 500, isKept: true };
@@ -344,7 +344,7 @@ describe("making a payment", () => {
     await house.becomes(`/payments/${id}`, "succeeded");
   });
 
-  it("an amount below the minimum is rejected for an invoice, and makes a booking expire immediately", async () => {
+  it("an invoice below the minimum payment amount can't be paid online, and a booking below it expires immediately", async () => {
     const small = await rest.as(ann).post(`/invoices/${(await invoice(49)).id}/pay`);
     expect(small).toMatchObject({ status: 422, body: { code: "AMOUNT_TOO_SMALL" } });
     const booking = await house.book(ann, await house.newCourt({ price: 49 }));
@@ -356,7 +356,7 @@ describe("making a payment", () => {
     expect((await get(`/bookings/${booking.id}`)).status).toBe("expired");
   });
 
-  it("direct debit is for invoices only, is not reported as stuck while processing, and can fail later", async () => {
+  it("a direct debit, which only invoices allow, is not reported as stuck while it is processing, and can fail later", async () => {
     const held = await till.paymentOf(ann, (await house.book(ann, court, 120)).id);
     expect(await till.pay(await till.confirm(ann, held.id), CARD.debit)).toBe(422);
     const id = await askToPay(await invoice());

@@ -31,7 +31,7 @@ const {
   heldByProvider,
 } = await setUpPayments();
 
-it("a payment can be refunded in parts, and a refund above the remainder is rejected with that amount", async () => {
+it("partial refunds work, and a refund that exceeds the amount left to refund is rejected", async () => {
   const { paymentId } = await paid();
   await rest.ok(
     201,
@@ -73,7 +73,7 @@ it("a refund that the bank rejects is listed as failed, and an operator can retr
   expect((await retry()).body.code).toBe("REFUND_NOT_FAILED");
 });
 
-it("an operator can settle a failed refund manually and cancel an open payment, and both are audited", async () => {
+it("an operator can mark a failed refund as settled and cancel a pending payment, and both actions are audited", async () => {
   const [refunded, open] = [await book(), await book()];
   const paymentId = await till.payFor(ann, refunded.id, CARD.keepsRefunds);
   await house.becomes(`/payments/${paymentId}`, "succeeded");
@@ -180,7 +180,7 @@ it("a webhook that is unsigned, wrongly signed, too old or altered is rejected a
   });
 });
 
-it("a provider outage or an error after processing neither loses nor duplicates a payment or refund", async () => {
+it("no payment or refund is lost or duplicated when the payment provider is down, or fails after processing a request", async () => {
   allowServerErrors(503);
   const { paymentId } = await paid();
   const next = await till.paymentOf(ann, (await book()).id);
@@ -249,7 +249,7 @@ it("a booking cancelled during a payment dispute is refunded once the dispute is
   });
 });
 
-it("a payment is hidden from other residents, and only its payer can confirm it, without choosing the amount", async () => {
+it("other residents can't see a payment, and only its payer can confirm it, at the amount that the server has set", async () => {
   const { paymentId } = await paid();
   for (const path of [`/payments/${paymentId}`, `/payments/${paymentId}/refunds`])
     expect(await rest.as(bob).get(path)).toMatchObject({

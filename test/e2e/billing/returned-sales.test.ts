@@ -29,8 +29,8 @@ async function payAgain(invoice: Body, payer: Person): Promise<string> {
   return id;
 }
 
-describe("returned booking payments", () => {
-  it("a payment returned before the invoice exists leaves that invoice open", async () => {
+describe("booking payments that the bank takes back", () => {
+  it("if the payment is taken back before the invoice is created, the invoice stays unpaid", async () => {
     const booking = await house.book(ann, court, 100);
     sandbox.webhooks.held = [];
     const paymentId = await till.payFor(ann, booking.id);
@@ -45,7 +45,7 @@ describe("returned booking payments", () => {
     expect(await fetchBalance(ann)).toMatchObject(SETTLED);
   });
 
-  it("cancelling a booking that was paid again after a return leaves the second payment as credit", async () => {
+  it("if the booking is paid a second time and then cancelled, the second payment becomes the payer's credit", async () => {
     const { booking, paymentId } = await house.bookPaid(ann, court, 110);
     await quiet();
     await bounce(paymentId);
@@ -63,8 +63,8 @@ describe("returned booking payments", () => {
   });
 });
 
-describe("returned job payments", () => {
-  it("a payment returned before the job is done is owed once, until the invoice is paid by card or in cash", async () => {
+describe("marketplace payments that the bank takes back", () => {
+  it("if the payment is taken back before the job is done, the customer owes the price once, until they pay the invoice", async () => {
     const market = new Market(till);
     const [bob, pat] = [await house.moveIn("Bob"), await rest.newPerson(admin, "Pat")];
     const { listing } = await market.provider(pat, manager, house.buildingId);

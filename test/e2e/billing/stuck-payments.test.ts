@@ -11,7 +11,7 @@ const forBookingAndJob = (state) => [state, state];
 const BOUGHT = { hasBought: true, owed: 0, isStuck: false };
 const REFUNDED = { hasBought: false, owed: 0, isStuck: false };
 
-it("refunds a payment whose dead letter was discarded, and only once", async () => {
+it("a payment is refunded exactly once if its event was dead-lettered and then discarded", async () => {
   const { take, look } = await begin();
   await take("payIntoDeadLetters", "discard");
   expect(await look()).toMatchObject(forBookingAndJob({ isStuck: true }));
@@ -23,7 +23,7 @@ it("refunds a payment whose dead letter was discarded, and only once", async () 
   expect(await look()).toEqual(forBookingAndJob(REFUNDED));
 });
 
-it("refunds a payment whose event is a dead letter when an operator compensates the saga", async () => {
+it("compensating the saga refunds a payment whose event was dead-lettered", async () => {
   const { take, look } = await begin();
   await take("payIntoDeadLetters", "hoursPass", "compensate");
   expect(await look()).toEqual(forBookingAndJob(REFUNDED));
@@ -32,7 +32,7 @@ it("refunds a payment whose event is a dead letter when an operator compensates 
 });
 
 it.each([[["refund"]], [["hoursPass", "compensate"]]])(
-  "reports a cancellation's lost refund as stuck, and pays it once after %j",
+  "a refund is reported as stuck if the cancellation event was discarded, and is paid once after the steps %j",
   async (remedy) => {
     const { take, look } = await begin();
     await take("pay");
@@ -49,7 +49,7 @@ it.each([[["refund"]], [["hoursPass", "compensate"]]])(
   },
 );
 
-it("a manager's refund made while billing is paused counts towards the cancellation's refund", async () => {
+it("a manual refund is deducted from the refund for a cancellation that the paused billing service has not yet seen", async () => {
   const { take, look } = await begin();
   await take("pay", "pauseBilling", "cancel", "refundByHand");
   expect(await look()).toMatchObject([{ owed: 400 }, { owed: 7_800 }]);
@@ -58,7 +58,7 @@ it("a manager's refund made while billing is paused counts towards the cancellat
 });
 
 it.each([["replay"], ["refund"]])(
-  "a manager's refund from before a cancellation is paid in addition to the refund sent by %s",
+  "a manual refund made before a cancellation does not reduce the cancellation's refund (operator's action: %s)",
   async (remedy) => {
     const { take, look } = await begin();
     await take("pay", "refundByHand", "cancelIntoDeadLetters");
@@ -70,7 +70,7 @@ it.each([["replay"], ["refund"]])(
   },
 );
 
-it("reports a completed job as stuck while its provider is unpaid, until the lost event is replayed", async () => {
+it("a completed job is reported as stuck while its tradesperson is unpaid, until the lost event is replayed", async () => {
   const { take, look } = await begin();
   await take("pay", "completeIntoDeadLetter", "discard");
   expect(await look()).toMatchObject([{ isStuck: false }, { isStuck: true }]);

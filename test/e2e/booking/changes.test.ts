@@ -212,7 +212,7 @@ it("a booking is exported as an .ics file, whose sequence number rises when the 
 });
 
 describe("bookings of a resident who leaves", () => {
-  it("moving out cancels the resident's future bookings, which stay readable, and blocks new bookings", async () => {
+  it("moving out cancels the resident's future bookings and blocks new ones, but they can still view the cancelled ones", async () => {
     const sauna = await newResource();
     const eve = await rest.newPerson(admin, "Eve");
     await rest.moveIn(eve, manager, unitId);

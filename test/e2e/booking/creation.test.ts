@@ -77,7 +77,7 @@ describe("booking a resource without a price", () => {
     });
   });
 
-  it("a stranger gets 404 for booking, reading or listing resources, and for their availability", async () => {
+  it("a user from outside the building gets 404 when listing, reading or booking its resources", async () => {
     const sauna = await newResource();
     const stranger = await rest.newPerson(admin, "Stranger");
     for (const answer of [
@@ -105,7 +105,7 @@ describe("booking a resource without a price", () => {
 });
 
 describe("resource rules", () => {
-  it("a buffer blocks adjacent bookings, and the availability shows those slots as buffer", async () => {
+  it("the buffer time around a booking can't be booked, and is marked as buffer in the availability", async () => {
     const sauna = await newResource({ bufferAfterMinutes: 30 });
     const at = inHours(3);
     await booked(ann, sauna, span(at));
@@ -141,7 +141,7 @@ describe("resource rules", () => {
     ).toEqual(new Set(["SLOT_TAKEN"]));
   });
 
-  it("the weekly quota holds for concurrent bookings, and ignores cancelled bookings and managers", async () => {
+  it("concurrent bookings can't exceed the weekly quota, which doesn't apply to cancelled bookings or to managers", async () => {
     const court = await newResource({ kind: "court", quotaPerWeek: 2 });
     // The test uses next week, because none of its hours has passed.
     const today = Math.floor(inHours(0) / DAY) * DAY;
@@ -183,7 +183,7 @@ describe("resource rules", () => {
     await booked(ann, court, span(monday + 22 * HOUR));
   });
 
-  it("a deactivated resource keeps existing bookings but rejects new ones, and invalid rules get 422", async () => {
+  it("a deactivated resource keeps its existing bookings, but rejects new ones", async () => {
     const sauna = await newResource();
     const made = await booked(ann, sauna, span(inHours(2)));
     const path = `/resources/${sauna.id}`;

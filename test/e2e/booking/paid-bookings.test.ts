@@ -149,7 +149,7 @@ describe("paid bookings", () => {
     await refunded(booking.id, 1_200);
   });
 
-  it("a booking is refunded when its payer moves out or deletes their account, which also erases the payer id", async () => {
+  it("a booking is refunded when its payer moves out or deletes their account", async () => {
     const court = await house.newCourt();
     const carl = await house.moveIn("Carl");
     const moved = await house.bookPaid(carl, court);
@@ -187,7 +187,7 @@ describe("paid bookings", () => {
     expect(foreign).toMatchObject({ status: 422, body: { code: "CURRENCY_DIFFERS" } });
   });
 
-  it("a payment whose webhook is lost is found by polling, and appears in the booking's saga", async () => {
+  it("a payment whose webhook is lost is detected by polling the payment provider", async () => {
     const booking = await house.book(ann, await house.newCourt());
     till.sandbox.webhooks.held = [];
     const id = await till.payFor(ann, booking.id);
@@ -221,7 +221,7 @@ describe("paid bookings", () => {
   });
 
   // This test comes late because it moves the clock.
-  it("an unpaid booking expires, and a payment that is noticed too late is refunded in full, once", async () => {
+  it("an unpaid booking expires, and a payment that is detected after the expiry is refunded in full exactly once", async () => {
     const court = await house.newCourt();
     const [idle, paid] = [
       await house.book(ann, court, 60),

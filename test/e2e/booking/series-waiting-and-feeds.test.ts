@@ -99,7 +99,7 @@ describe("booking features", () => {
   });
 
   describe("recurring series", () => {
-    it("rejects a series and lists its conflicts, or books only the free dates with skipConflicts", async () => {
+    it("a series with conflicts is rejected with a list of them, unless `skipConflicts` is set to book only the free dates", async () => {
       const hall = await newResource();
       const at = inHours(3);
       // A series keeps its local time when the clocks change.
@@ -145,7 +145,7 @@ describe("booking features", () => {
       );
     });
 
-    it("a series skips dates above the quota and leaves them free, and is rejected for a paid resource", async () => {
+    it("a series skips the dates that would exceed the user's quota, and is not allowed for a paid resource", async () => {
       const court = await newResource({ quotaPerWeek: 1 });
       const asked = { every: "day", count: 14, skipConflicts: true };
       const at = inHours(1);
@@ -226,7 +226,7 @@ describe("booking features", () => {
       });
     });
 
-    it("offers a time when the capacity is raised, and to the next person when somebody leaves the list", async () => {
+    it("a slot is offered to a waiting user when the capacity is raised, or when the user ahead of them leaves the list", async () => {
       const gym = await newResource();
       const at = span(inHours(30));
       await booked(ann, gym, at);
@@ -271,7 +271,7 @@ describe("booking features", () => {
       expect((await read(feed)).status).toBe(404);
     });
 
-    it("a resource's feed contains no names, and returns 404 after its owner moves out", async () => {
+    it("a resource's calendar feed contains no names, and returns 404 after the user who created it moves out", async () => {
       const sauna = await newResource();
       await booked(ann, sauna, span(inHours(3)));
       const dan = await rest.newPerson(admin, "Dan");

@@ -187,7 +187,7 @@ describe("announcements", () => {
     expect((await rest.as(ann).post("/posts", nowhere)).body.code).toBe("MANAGERS_ONLY");
   });
 
-  it("a multi-building announcement lists the rejected buildings, and notifies a resident of two only once", async () => {
+  it("an announcement for several buildings reports where it was rejected, and notifies a resident of two of them only once", async () => {
     const oak = await rest.newBuilding(admin, "Oak");
     const elm = await rest.newBuilding(admin, "Elm");
     const role = { role: "manager", buildingId: oak.buildingId };
@@ -251,7 +251,7 @@ describe("announcements", () => {
     expect(await feed(bob)).not.toContain(notice.title);
   });
 
-  it("a caretaker can post an emergency, but not an announcement", async () => {
+  it("a caretaker can post an emergency alert, but not an ordinary announcement", async () => {
     const caretaker = await rest.newPerson(admin, "Carl");
     await rest.ok(
       200,

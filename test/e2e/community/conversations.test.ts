@@ -39,7 +39,7 @@ describe("conversations", () => {
   const unblock = (person: Person, other: { id: string }) =>
     rest.as(person).delete(`/blocks/${other.id}`);
 
-  it("two users share one conversation even if both start it concurrently, but each group chat is new", async () => {
+  it("two users who start a direct conversation concurrently get the same one, while a group chat is always created anew", async () => {
     const [a, b] = await Promise.all([
       createConversation(ann, [bob]),
       createConversation(bob, [ann]),
@@ -59,7 +59,7 @@ describe("conversations", () => {
     ]);
   });
 
-  it("a message is unread for its recipients until they mark it read, and its event lists the recipients", async () => {
+  it("a message counts as unread for each recipient until they mark it as read", async () => {
     const { id } = await createConversation(ann, [cleo]);
     const sent = await rest.ok(201, send(ann, id, "Hello <b>Cleo</b>"));
     expect(sent.body).toMatchObject({

@@ -42,7 +42,7 @@ describe("files", () => {
   const measure = async (path: string) =>
     sharp(Buffer.from(await (await open(path)).arrayBuffer())).metadata();
 
-  it("a post's file is visible to the post's readers, and deleting it removes its links and bytes", async () => {
+  it("a post's attachment is visible to the post's readers, and deleting the attachment removes its content and links", async () => {
     const file = await send(ann);
     expect(await linksFor(bob, file.id)).toEqual([]);
     const sent = {
@@ -211,7 +211,7 @@ describe("files", () => {
     expect([(await open(link.url)).status, await seenBy(ann)]).toEqual([404, []]);
   });
 
-  it("rejects an upload from a user with 50 unattached files until one of them is attached", async () => {
+  it("a user with 50 uploads that are not attached to anything can't upload more until they attach one", async () => {
     const { id } = await send(manager);
     await copyUpTo(
       world,

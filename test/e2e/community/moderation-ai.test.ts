@@ -52,7 +52,7 @@ describe("AI moderation and summaries", () => {
     expect(steps[0]).toMatchObject({ to: "hidden", actorId: "system:ai" });
   });
 
-  it("the local rules hide a threatening post, but not a harmless one", async () => {
+  it("the built-in moderation rules hide a threatening post, but not a harmless one", async () => {
     const { id: friendly } = await post(ann, { body: "The laundry smells of roses." });
     const { id } = await post(ann, {
       body: "I will kill you if your bike stands here again.",
@@ -82,7 +82,7 @@ describe("AI moderation and summaries", () => {
     expect((await see(bob, next)).status).toBe("visible");
   });
 
-  it("a thread's summary is removed when a source comment is deleted or edited, or the post is edited", async () => {
+  it("a thread's summary is removed when the post is edited, or a summarised comment is edited or deleted", async () => {
     const { id } = await post(ann);
     const { id: commentId } = (
       await rest.ok(201, rest.as(bob).post(`/posts/${id}/comments`, { body: "Yes." }))

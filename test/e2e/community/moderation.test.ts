@@ -89,7 +89,7 @@ describe("content flags", () => {
     expect(opened).toMatchObject({ caseId: found.id, contentId: id });
   });
 
-  it("a single staff flag hides a post, and only the reporter can see the flag's outcome", async () => {
+  it("one flag from a staff member hides a post, and a flag's outcome is visible only to the user who raised it", async () => {
     const { id } = await post(ann);
     const { body } = await rest.ok(201, flag(all.staff, id, "violence"));
     expect((await see(manager, id)).status).toBe("hidden");
@@ -141,7 +141,7 @@ describe("moderator decisions", () => {
     ["rejected", "hidden", "upheld"],
     ["removed", "removed", "upheld"],
   ])(
-    "the decision %s makes the content %s and its flags %s",
+    "the moderator's decision %s sets the content's status to %s and the status of its flags to %s",
     async (decision, status, flags) => {
       const one = await createHiddenPost();
       const decided = await rest
@@ -189,7 +189,7 @@ describe("moderator decisions", () => {
     });
   });
 
-  it("editing a rejected post opens a new case, and the post stays hidden until a moderator approves it", async () => {
+  it("editing a rejected post sends it to moderation again, and it stays hidden until a moderator approves it", async () => {
     const one = await createHiddenPost();
     await rest.ok(200, decide(manager, one.case.id, "rejected"));
     await rest.ok(200, rest.as(ann).patch(`/posts/${one.id}`, { body: "Friendlier." }));
@@ -207,7 +207,7 @@ describe("moderator decisions", () => {
     });
   });
 
-  it("an edit that hides the post immediately returns the hidden status, and publishes no mention", async () => {
+  it("if an edit causes a post to be hidden, the response already says so, and no mention event is published", async () => {
     const one = await createHiddenPost();
     await rest.ok(200, decide(manager, one.case.id, "approved"));
     // An approved post stays visible despite this flag, until its text changes.
@@ -232,7 +232,7 @@ describe("moderator decisions", () => {
     expect(await all.eventsOf(one.id, "mention.created", 0)).toEqual([]);
   });
 
-  it("a pending case is closed when the author deletes the post", async () => {
+  it("a pending moderation case is closed when the author deletes the post", async () => {
     const one = await createHiddenPost();
     expect((await rest.as(ann).delete(`/posts/${one.id}`)).status).toBe(204);
     const closed = await caseOf(one.id, "removed");

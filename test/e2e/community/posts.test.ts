@@ -90,7 +90,7 @@ describe("community", () => {
       ]);
     });
 
-    it("an unverified resident sees only the building's public notices, and can't comment or report", async () => {
+    it("an unverified resident sees only the building's public notices, and can't comment on or flag a post", async () => {
       const waiting = await rest.newPerson(admin, "Wanda");
       const [plain, notice, open, alarm] = [
         await post(ann),
@@ -196,7 +196,7 @@ describe("community", () => {
     });
   });
 
-  it("members can search their building's members by name prefix, but residents can't see their units", async () => {
+  it("a building's members can be searched by name prefix, but residents don't see which unit each lives in", async () => {
     const find = async (q: string) =>
       (await rest.as(bob).get(`/members?q=${encodeURIComponent(q)}`)).body.items.map(
         ({ userId, roles }: Body) => [userId, roles],

@@ -49,7 +49,7 @@ describe("spam protection", () => {
     expect(await comment(1)).toMatchObject({ status: 409, body: { code: "SAME_TEXT" } });
   });
 
-  it("a silenced resident is notified and can read but not write, until a manager lifts the silence", async () => {
+  it("a muted resident is notified, and can read but not write until a manager unmutes them", async () => {
     const path = `/buildings/${buildingId}/silences/${ann.id}`;
     const until = new Date(Date.now() + 3_600_000).toISOString();
     const asked = { until, reason: "Advertising." };

@@ -111,7 +111,7 @@ describe("community", () => {
   });
 
   describe("mentions", () => {
-    it("a mention event names the mentioned users except the author, and after an edit only the new ones", async () => {
+    it("a mention event lists the mentioned users except the author; after an edit it lists only newly mentioned users", async () => {
       const { id } = await post(ann, { mentions: [bob.id, ann.id] });
       const [event] = await eventsOf(id, "mention.created");
       expect(event).toMatchObject({

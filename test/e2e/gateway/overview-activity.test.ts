@@ -90,7 +90,7 @@ it("counts each ticket in the week it was opened, and in the week it was resolve
   ).toBeUndefined();
 });
 
-it("room usage excludes cancelled bookings and freed time; a resident is notified if staff end their booking", async () => {
+it("room usage figures exclude cancelled bookings, and the unused time of bookings that ended early", async () => {
   await setClockTo(localTime(10, 8));
   const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
   const { id: resourceId } = await post(`/buildings/${buildingId}/resources`, {

@@ -110,7 +110,7 @@ describe("start page", () => {
     ]);
   });
 
-  it("shows each step of a marketplace order to the party that must act next", async () => {
+  it("a marketplace order is shown to whichever party must act next", async () => {
     const turns = async () => [
       (await fetchStartPage(bob)).awaiting.map(({ type, status, toPay }: Body) => [
         type,
@@ -169,8 +169,8 @@ describe("start page", () => {
   });
 });
 
-describe("ticket visits", () => {
-  it("a visit is shown to the reporters of the ticket and its duplicates, until cancelled or they move out", async () => {
+describe("repair visits and other items on the start page", () => {
+  it("a repair visit is shown to everyone who reported the problem, until it is cancelled or they move out", async () => {
     const [ticket, duplicate] = [await report(olga, "Tap"), await report(bob, "Tap")];
     const fetchVisit = async (person: Person, { id }: Body) =>
       (await get(person, `/tickets/${id}/visit`)).visit;
@@ -226,7 +226,7 @@ it("the start page's count of overdue tickets matches the ticket list", async ()
   ]);
 });
 
-it("the start page shows open incidents, and a ticket with a visit even if it isn't among the five newest", async () => {
+it("the start page shows open incidents, and shows a ticket with a planned visit even if five newer tickets exist", async () => {
   const rita = await rest.newPerson(admin, "Rita");
   await rest.moveIn(rita, manager, unitId);
   const { id } = await report(rita, "Old tap");
@@ -250,7 +250,7 @@ it("the start page shows open incidents, and a ticket with a visit even if it is
   expect((await fetchStartPage(rita)).incidents).toBeUndefined();
 });
 
-it("the start page is returned marked as incomplete when a service is unavailable", async () => {
+it("when a service is unavailable, the start page still loads and is marked as incomplete", async () => {
   await rest.settled();
   await till.broker.destroyService("community");
   const start = await get(carl, "/start");

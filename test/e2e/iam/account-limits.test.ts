@@ -17,7 +17,7 @@ const { ann, buildingIds } = await setUp(async () => {
   return { ann: await rest.newPerson(admin, "Ann"), buildingIds: [body.id] };
 });
 
-it("rejects a passkey above the limit, even if its registration began below the limit", async () => {
+it("rejects a passkey that exceeds the user's limit, even if the limit was not yet reached when its registration began", async () => {
   const ask = () =>
     rest.as(ann).post("/users/me/passkeys/options", { currentPassword: ann.password });
   const begin = async () =>
@@ -77,7 +77,7 @@ it("rejects an e-mail change if another account has verified the new address in 
   expect((await rest.as(bob).get("/users/me")).body.email).toBe(email);
 });
 
-it("rejects a deputy without a second factor when managers are required to have one", async () => {
+it("a user without a second factor can't be named deputy manager if managers are required to have one", async () => {
   const dora = await rest.newPerson(admin, "Dora");
   const [from, to] = [1, 8].map((days) =>
     new Date(Date.now() + days * DAY_MS).toISOString(),

@@ -72,7 +72,7 @@ describe("second factor", () => {
     });
   });
 
-  it("blocks logins after five wrong codes, and stores neither the secret nor recovery codes in plain text", async () => {
+  it("five wrong codes block the login, and the secret and recovery codes are not stored in plain text", async () => {
     const bob = await rest.newPerson(admin, "Bob");
     const { secret, recoveryCodes } = await enrol(bob);
     const users = world.client
@@ -87,7 +87,7 @@ describe("second factor", () => {
     expect((await login(bob, await codeOf(secret))).status).toBe(429);
   });
 
-  it("the owner can disable the second factor, and an administrator can reset it, which notifies the owner", async () => {
+  it("a user can disable their second factor, and is notified when an administrator resets it", async () => {
     const cleo = await rest.newPerson(admin, "Cleo");
     const { secret, recoveryCodes } = await enrol(cleo);
     const disable = (body: object) =>
@@ -227,7 +227,7 @@ describe("changing the e-mail address", () => {
     ).toBe(401);
   });
 
-  it("a change to a taken address also returns 202, notifies that address's owner, and changes no account", async () => {
+  it("a request to change to an address that is in use returns 202 as usual, but only notifies the address's owner", async () => {
     const [fay, gus] = [
       await rest.newPerson(admin, "Fay"),
       await rest.newPerson(admin, "Gus"),
@@ -255,7 +255,7 @@ describe("changing the e-mail address", () => {
     await rest.login(fay.email, fay.password);
   });
 
-  it("an administrator can set a new address, which needs confirming and which a password change cancels", async () => {
+  it("an address that an administrator sets for a user must be confirmed, and a password change cancels the request", async () => {
     const ida = await rest.newPerson(admin, "Ida");
     const setEmail = (email: string) =>
       rest.ok(202, rest.as(admin).post(`/users/${ida.id}/email`, { email }));

@@ -131,7 +131,7 @@ describe("passwords", () => {
     }
   });
 
-  it("a reset request responds the same for unknown addresses, and sends at most three e-mails to a known one", async () => {
+  it("a reset request does not reveal whether the address is registered, and repeated requests send at most three e-mails", async () => {
     const erik = await rest.newPerson(admin, "Erik");
     const [known, unknown] = await Promise.all(
       [erik.email, "nobody@example.com"].map((email) =>
@@ -152,7 +152,7 @@ describe("passwords", () => {
 });
 
 describe("failed logins", () => {
-  it("an address, known or not, is locked after ten failed logins, and a successful login resets the count", async () => {
+  it("ten failed logins lock an e-mail address, even an unregistered one, and a successful login resets the count", async () => {
     const finn = await rest.newPerson(admin, "Finn");
     for (const email of [finn.email, "nobody-at-all@example.com"]) {
       const tries = await Promise.all(

@@ -74,7 +74,7 @@ describe("API keys", () => {
     await rest.ok(404, keyClient.post(`/bookings/${id}/cancel`));
   });
 
-  it("a key lists its building's residencies, but can't read, end or create those of its owner", async () => {
+  it("a key can list the residencies of its building, but can't read, end or create residencies of the key's owner", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     await rest.moveIn(ann, manager, unitId);
     const listed = (await keyClient.get("/residencies")).body.items;
@@ -125,7 +125,7 @@ describe("API keys", () => {
     },
   );
 
-  it("a key gets 401 once its owner manages none of its buildings, even without a role change event", async () => {
+  it("a key gets 401 once its owner no longer manages any of the key's buildings, even if no role change event arrives", async () => {
     const other = await rest.newPerson(admin, "Otto");
     const role = { role: "manager", buildingId };
     await rest.ok(200, rest.as(admin).post(`/users/${other.id}/roles`, role));

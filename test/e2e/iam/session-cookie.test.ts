@@ -55,7 +55,7 @@ describe("refresh token cookie", () => {
     expect(late.status).toBe(401);
   });
 
-  it("the cookie is accepted only with the refresh-token-in header, so it can't be traded for a readable token", async () => {
+  it("the cookie works only together with the `refresh-token-in` header, so a script can't exchange it for a readable token", async () => {
     const cookie = getCookie(await post("/auth/login", ADMIN, IN_COOKIE));
     expect((await post("/auth/refresh", { refreshToken: "" }, { cookie })).status).toBe(
       422,

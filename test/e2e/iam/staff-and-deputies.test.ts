@@ -13,7 +13,7 @@ const grant = (person: Person, role: string, buildingId = home.buildingId) =>
   rest.ok(200, rest.as(admin).post(`/users/${person.id}/roles`, { role, buildingId }));
 
 describe("managing staff", () => {
-  it("a manager of two buildings can appoint a staff member of one to the other, but not an unknown user", async () => {
+  it("a manager of two buildings can add one building's staff member to the other building, but can't add an unknown user", async () => {
     const cara = await rest.newPerson(admin, "Cara");
     const both = await rest.newPerson(admin, "Both");
     const elm = await rest.newBuilding(admin, "Elm");
@@ -157,7 +157,7 @@ describe("manager's audit log", () => {
   });
 });
 
-describe("deputies", () => {
+describe("deputy managers", () => {
   const inDays = (days: number): string =>
     new Date(clock().getTime() + days * DAY_MS).toISOString();
   const waitForNotification = (person: Person, template: string) =>
@@ -171,7 +171,7 @@ describe("deputies", () => {
   const manages = async (person: Person, buildingId: string): Promise<boolean> =>
     (await rest.as(person).get(`/buildings/${buildingId}/staff`)).status === 200;
 
-  it("a deputy has a manager's rights and notifications only during the term, and keeps their other roles", async () => {
+  it("a deputy has a manager's rights and notifications only while appointed, and keeps their other roles afterwards", async () => {
     const fir = await rest.newBuilding(admin, "Fir");
     await grant(home.manager, "manager", fir.buildingId);
     const dora = await rest.newPerson(admin, "Deputy");
@@ -231,7 +231,7 @@ describe("deputies", () => {
     ]);
   });
 
-  it("a deputy keeps the role when a second term begins exactly as the first ends", async () => {
+  it("a deputy keeps the manager role when a second appointment begins exactly as the first ends", async () => {
     const gil = await rest.newPerson(admin, "Gil");
     const between = inDays(1);
     const name = (from: string, to: string) =>
@@ -252,7 +252,7 @@ describe("deputies", () => {
     await rest.whenSettled(() => manages(gil, home.buildingId), "the second holiday");
   });
 
-  it("ending a term early removes the deputy's rights, unless they were made a permanent manager", async () => {
+  it("ending an appointment early removes the deputy's rights, unless they were made a permanent manager", async () => {
     const [eve, finn] = [
       await rest.newPerson(admin, "Eve"),
       await rest.newPerson(admin, "Finn"),

@@ -64,7 +64,7 @@ describe("concurrent marketplace requests", () => {
   const viaNode = (index: number, person: Person): Rest =>
     (nodes[index % nodes.length] as Rest).as(person);
 
-  it("200 concurrent acceptances of the same hours create one job and one payment", async () => {
+  it("200 concurrent acceptances of offers for the same time slot create one job and one payment", async () => {
     const { id } = await market.offered(olga, pat, listing, buildWorkSlot(clock(), 48));
     const ids = await market.copies(world, id, 200);
     const answers = await Promise.all(
@@ -89,7 +89,7 @@ describe("concurrent marketplace requests", () => {
     ).toBe(1);
   });
 
-  it("random concurrent actions leave no unpaid job, no payment without a job or refund, and no double booking", async () => {
+  it("after random concurrent actions every job is paid, every payment has a job or a refund, and no slot is booked twice", async () => {
     const hours = Array.from({ length: 4 }, (_, index) =>
       buildWorkSlot(clock(), 96 + index, 2),
     );

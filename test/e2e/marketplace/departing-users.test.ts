@@ -44,7 +44,7 @@ const { world, rest, market, admin, manager, buildingId, unitId } = await setUp(
   },
 );
 
-describe("quotes and jobs of departing users", () => {
+describe("quotes and jobs of users who move out or delete their account", () => {
   const taken = { hours: 24 };
   const time = () => {
     taken.hours += 24;
@@ -141,7 +141,7 @@ describe("quotes and jobs of departing users", () => {
     completed: "accepted completed",
   };
 
-  it("a customer's move-out ends and refunds unstarted deals, and account deletion then erases their data", async () => {
+  it("a customer's move-out cancels and refunds the orders whose work has not begun", async () => {
     const [olga, pat] = [
       await rest.newPerson(admin, "Olga"),
       await rest.newPerson(admin, "Pat"),
@@ -170,7 +170,7 @@ describe("quotes and jobs of departing users", () => {
     expect((await market.job(pat, dealsByState.delivered.jobId)).contact).toBeNull();
   });
 
-  it("a customer's account deletion ends and refunds only the deals whose work has not begun", async () => {
+  it("a customer's account deletion cancels and refunds only the orders whose work has not begun", async () => {
     const [eve, jim] = [
       await rest.newPerson(admin, "Eve"),
       await rest.newPerson(admin, "Jim"),
@@ -228,7 +228,7 @@ describe("quotes and jobs of departing users", () => {
     expect(decided.refundAmount).toBe(1_000);
   });
 
-  it("a ticket handed to a provider follows the job's status, and is the only ticket the provider sees", async () => {
+  it("a ticket that is handed to a tradesperson follows the status of their job, and they can see no other ticket", async () => {
     const [ned, tom] = [
       await rest.newPerson(admin, "Ned"),
       await rest.newPerson(admin, "Tom"),

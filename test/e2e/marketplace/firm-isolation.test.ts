@@ -47,7 +47,7 @@ async function newProvider() {
   };
 }
 
-describe("provider suspensions", () => {
+describe("tradespeople who work for several management firms", () => {
   it("another firm's manager can neither see a suspension's reason nor lift the suspension", async () => {
     const { decide, seenBy, isListed, listing } = await newProvider();
     await decide(manager, "suspend", THEFT);
@@ -69,7 +69,7 @@ describe("provider suspensions", () => {
     await market.ok(201, market.request(olga, listing));
   });
 
-  it("a suspension stops work only in that manager's building, and notifies the provider", async () => {
+  it("a manager's suspension of a tradesperson applies only in that manager's building, and notifies the tradesperson", async () => {
     const { person, decide, seenBy, listing } = await newProvider();
     await decide(oak.manager, "admit", { buildingId: oak.buildingId });
     const quote = await market.offered(olga, person, listing, time());
@@ -95,7 +95,7 @@ describe("provider suspensions", () => {
     );
   });
 
-  it("a suspension stored by an earlier release is migrated to the building that had admitted the provider", async () => {
+  it("a suspension from an earlier release is migrated to the building that had approved the tradesperson", async () => {
     const { id, decide, seenBy } = await newProvider();
     await stored("providers").updateOne(
       { _id: id },
@@ -110,7 +110,7 @@ describe("provider suspensions", () => {
   });
 });
 
-it("one firm's rejection leaves the provider's application to another firm pending", async () => {
+it("when one firm rejects a tradesperson, their application to another firm stays pending", async () => {
   const person = await newPerson("Paul");
   const profile = {
     name: "Paul",
@@ -138,7 +138,7 @@ it("one firm's rejection leaves the provider's application to another firm pendi
   });
 });
 
-it("a manager can't approve a hidden listing that also applies to another firm's building", async () => {
+it("a manager can't approve a hidden listing that is also offered in another firm's building", async () => {
   const { listing } = await newProvider();
   await stored("listings").updateOne(
     { _id: listing.id },

@@ -84,8 +84,8 @@ async function importDebit(amount: number, text: string, iban?: string): Promise
   await rest.settled();
 }
 
-describe("jobs on account", () => {
-  it("the job is booked without payment or commission, notifies those involved, and cancelling voids its bill", async () => {
+describe('jobs that are billed to the building ("on account")', () => {
+  it("the job is booked without upfront payment or commission, and cancelling it voids its bill", async () => {
     const { id: unitId } = (await read(`${building}/units`)).items[0];
     const asked = {
       unitId,
@@ -125,13 +125,13 @@ describe("jobs on account", () => {
     expect(cancelled.body).not.toContain("400");
   });
 
-  it("only a manager can accept an offer on account", async () => {
+  it("only a manager can accept an offer at the building's expense", async () => {
     expect(await code(acceptOfferOnAccount(olga, 100))).toBe(
       "403 ON_ACCOUNT_MANAGERS_ONLY",
     );
   });
 
-  it("a bill can be settled manually only after bank statements show enough outgoing money", async () => {
+  it("a manager can mark a bill as paid only once the bank statements show outgoing payments that cover it", async () => {
     const moved = await trackBalances();
     const jobId = await order(9_000);
     await complete(jobId);

@@ -13,7 +13,7 @@ const ids = async (person: Person, path: string): Promise<string[]> =>
   (await market.ok(200, rest.as(person).get(path))).items.map(({ id }: Body) => id);
 
 describe("marketplace list filters", () => {
-  it("the open filter separates open quotes and jobs from finished ones", async () => {
+  it("the `open` filter separates ongoing quotes and jobs from finished ones", async () => {
     const asked = await market.ok(201, market.request(olga, listing));
     const done = await market.booked(olga, pat, listing, time());
     await market.completed(olga, pat, done.id);
@@ -35,7 +35,7 @@ describe("marketplace list filters", () => {
       expect(await ids(person, "/providers?mine=true")).toEqual([]);
   });
 
-  it("hidden=true shows a hidden listing only to users who can approve it, until it is approved", async () => {
+  it("`hidden=true` lists a listing that awaits moderation only for users who can approve it", async () => {
     const description = "You stupid idiots, I will kill you.";
     const rude = await market.ok(
       201,
@@ -54,7 +54,7 @@ describe("marketplace list filters", () => {
     expect(await ids(manager, path)).toEqual([]);
   });
 
-  it("the building search by ids returns only findable buildings", async () => {
+  it("looking up buildings by id returns only those that are publicly searchable", async () => {
     const path = `/buildings/search?ids=${buildingId},${other.buildingId}`;
     expect(await ids(pat, path)).toEqual([buildingId, other.buildingId]);
     await market.ok(

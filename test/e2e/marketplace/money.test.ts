@@ -35,7 +35,7 @@ const waitForRefund = (paymentId: string, refundedAmount: number): Promise<Body>
     `${refundedAmount} to be refunded`,
   );
 
-describe("payments that can't buy their job", () => {
+describe("marketplace payments, refunds and payouts", () => {
   const waitForRefusalEvent = (quoteId: string): Promise<Body> =>
     rest.whenSettled(async () => {
       const { items } = (
@@ -44,7 +44,7 @@ describe("payments that can't buy their job", () => {
       return items.find(({ aggregateId }: Body) => aggregateId === quoteId);
     }, "job.refused");
 
-  it("a late payment is rejected with job.refused if another customer has taken the hours", async () => {
+  it("a late payment leads to the event `job.refused` if another customer has booked the time slot meanwhile", async () => {
     const at = time();
     const [ours, theirs] = [
       await market.offered(olga, pat, listing, at),
@@ -79,7 +79,7 @@ describe("payments that can't buy their job", () => {
     await market.becomes(bob, won.jobId, "booked");
   });
 
-  it("a payment is refunded if the provider was suspended meanwhile, who gets no new work until verified", async () => {
+  it("a payment is refunded if the tradesperson was suspended after the offer was accepted", async () => {
     const quote = await market.offered(olga, pat, listing, time());
     const other = await market.offered(olga, pat, listing, time());
     const { jobId } = await market.ok(200, market.accept(olga, quote));
@@ -137,7 +137,7 @@ it("a cancelled job is refunded according to its cancellation policy, matching t
   expect(invoice.lines[0].text).toBe("Cancellation fee: Six windows");
 });
 
-it("delivered work is completed automatically, and the manager decides disputes", async () => {
+it("a job that the tradesperson reports as done is completed automatically, and a disputed one is decided by the manager", async () => {
   const job = await market.booked(olga, pat, listing, time());
   await market.ok(200, market.step(pat, job.id, "delivered"));
   await wait(7 * DAY);
@@ -154,7 +154,7 @@ it("delivered work is completed automatically, and the manager decides disputes"
   expect(decided).toMatchObject({ refundAmount: job.amount });
 });
 
-it("the provider is paid once, two days after completion, less commission, and the books balance", async () => {
+it("the tradesperson is paid the price less commission exactly once, two days after completion", async () => {
   const job = await market.booked(olga, pat, listing, time(), 10_001);
   await market.completed(olga, pat, job.id);
   const runs = `/buildings/${buildingId}/payout-runs`;
@@ -212,7 +212,7 @@ it("the provider is paid once, two days after completion, less commission, and t
   expect(balance).toMatchObject({ balanced: true });
 });
 
-it("the earnings CSV reports in a header how many entries exceed its limit", async () => {
+it("a response header says how many entries were left out of the earnings CSV because of its size limit", async () => {
   const countOmitted = async () =>
     (await rest.as(pat).get("/earnings.csv")).headers.get("omitted-count");
   expect(await countOmitted()).toBeNull();

@@ -113,7 +113,7 @@ describe("marketplace", () => {
     expect(await found()).toEqual(rating);
   });
 
-  it("the customer gets an invoice on the provider's behalf, and a credit note for a refund", async () => {
+  it("the customer gets an invoice issued in the tradesperson's name, and a credit note for a refund", async () => {
     const job = await market.booked(olga, pat, listing, time(), 8_000);
     await market.completed(olga, pat, job.id);
     const issued = (kind: string): Promise<Body> =>
@@ -185,7 +185,7 @@ describe("marketplace", () => {
       expect(body.detail).toContain("version 2");
     });
 
-    it("rejects an offer with an invalid currency, hours, expiry or amount", async () => {
+    it("rejects an offer with an invalid currency, working time, expiry or amount", async () => {
       const { from, to } = time();
       const past = new Date(clock().getTime() - HOUR).toISOString();
       const odd = new Date(Date.parse(from) + 60_000).toISOString();
@@ -228,7 +228,7 @@ describe("marketplace", () => {
       });
     });
 
-    it("rejects requesting one's own listing, a wrong building, the other party's action, and a sixth provider", async () => {
+    it("rejects quote requests for one's own listing, in a wrong building or to a sixth provider, and actions by the wrong party", async () => {
       expect(await code(market.request(pat, listing))).toBe("409 LISTING_OWN");
       const other = await rest.newBuilding(admin, "Oak");
       expect(
@@ -302,7 +302,7 @@ describe("marketplace", () => {
     );
   });
 
-  it("the trial balance is balanced after all the jobs in this file", async () => {
+  it("after these tests the ledger's debits equal its credits", async () => {
     const { body } = await rest.ok(200, rest.as(admin).get("/ops/billing/trial-balance"));
     expect(body.lines).not.toEqual([]);
     expect(body.balanced).toBe(true);

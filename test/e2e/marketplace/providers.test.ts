@@ -23,7 +23,7 @@ const {
 } = await setUpMarketplace(["ai", "billing", "marketplace", "search", "tickets"]);
 
 describe("marketplace providers", () => {
-  it("a provider has the provider role in a building only while admitted to it", async () => {
+  it("a tradesperson has the role `provider` in a building only while approved for that building", async () => {
     const roles = async () => (await rest.as(admin).get(`/users/${pat.id}`)).body.roles;
     const has = (count: number) =>
       rest.whenSettled(async () => (await roles()).length === count, `${count} roles`);

@@ -53,7 +53,7 @@ async function listNotifications(person: Person, { id }: Body): Promise<Body[]> 
 const listTemplates = async (person: Person, object: Body): Promise<string[]> =>
   (await listNotifications(person, object)).map(({ template }) => template);
 
-describe("notifications about a provider's visit", () => {
+describe("notifications about a tradesperson's visit", () => {
   it("the reporter and the assignee are notified when a visit is booked and when it is moved", async () => {
     const ticket = await report(olga);
     await market.ok(
@@ -83,7 +83,7 @@ describe("notifications about a provider's visit", () => {
       expect(await listTemplates(other, ticket)).not.toContain("visit_booked");
   });
 
-  it("reporters of duplicates are notified, and without an assignee all staff are, also of a cancellation", async () => {
+  it("reporters of duplicate tickets are notified of a visit, and so are all staff if the ticket has no assignee", async () => {
     const [ticket, duplicate] = [await report(olga), await report(bob)];
     await market.ok(
       200,

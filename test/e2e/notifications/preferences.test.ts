@@ -104,7 +104,7 @@ describe("notifications", () => {
     });
   });
 
-  it("a notification and its e-mail are in the recipient's language, and the notification names its subject", async () => {
+  it("a notification and its e-mail are in the recipient's language, and the notification says what it is about", async () => {
     const olena = await newResident("Olena");
     await rest.ok(200, rest.as(olena).patch("/users/me", { locale: "uk" }));
     await rest.whenSettled(
@@ -223,7 +223,7 @@ describe("notifications", () => {
       });
     });
 
-    it("a browser's subscription moves to the user who subscribes it last, and an 11th replaces the oldest", async () => {
+    it("a browser's push subscription belongs to the last user who registered it, and a user's 11th replaces their oldest", async () => {
       const [first, second] = [await newResident("First"), await newResident("Second")];
       const subscription = () => {
         const { endpoint, keys } = new Browser(

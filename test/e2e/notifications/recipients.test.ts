@@ -78,7 +78,7 @@ describe("unsubscribe link", () => {
     ).toBe(false);
   });
 
-  it("a token altered to name another user is rejected, and security e-mails have no link", async () => {
+  it("an unsubscribe token altered to name another user is rejected, and security e-mails have no unsubscribe link", async () => {
     await report(resident, "Loud tap");
     const { searchParams } = await getUnsubscribeLink(resident, "Loud tap");
     const token = (searchParams.get("token") as string).replace(resident.id, manager.id);
@@ -192,7 +192,7 @@ describe("broadcasts in a building", () => {
   });
 });
 
-it("an internal ticket comment notifies nobody, and a public one notifies the other party", async () => {
+it("an internal ticket comment notifies nobody, while a public one notifies the reporter or the staff", async () => {
   const { body: ticket } = await report(resident, "Commented tap");
   await rest.ok(
     200,
@@ -221,7 +221,7 @@ it("an internal ticket comment notifies nobody, and a public one notifies the ot
   ]);
 });
 
-it("deleting an account erases its contact data, preferences and messages, and its name in others' inboxes", async () => {
+it("deleting an account erases the user's notification data, and removes their name from other users' notifications", async () => {
   const zoe = await newResident("Zoeleaves");
   const as = rest.as(zoe);
   await rest.ok(200, as.patch("/users/me", { phone: "+4930555999" }));

@@ -61,7 +61,7 @@ const register = async (email: string): Promise<void> => {
 const waitForMail = (email: string) =>
   waitFor(() => smtp.to(email).length > 0, { message: `an e-mail to ${email}` });
 
-it("a rejected e-mail is listed, is listed again if its retry fails, and two concurrent retries send it once", async () => {
+it("a rejected e-mail is listed until a retry succeeds, and two concurrent retries send it only once", async () => {
   setRejectMails(true);
   await register("olga@example.com");
   const failed = await waitForFailure("verify_email");
@@ -78,7 +78,7 @@ it("a rejected e-mail is listed, is listed again if its retry fails, and two con
   expect((await listFailures()).items).toEqual([]);
 });
 
-it("a failed invitation e-mail, which has no notification, can be retried from the REPL", async () => {
+it("a failed invitation e-mail can be retried from the REPL, although no in-app notification belongs to it", async () => {
   setRejectMails(true);
   await rest.ok(
     201,

@@ -38,13 +38,13 @@ describe("operators' overview stream", () => {
     return person;
   };
 
-  it("returns 401 without a token, 403 without an operator role, and 422 for an unknown part", async () => {
+  it("returns 401 without a token, 403 without an operator role, and 422 for an unknown section of the overview", async () => {
     await rest.ok(401, rest.get(path));
     await rest.ok(403, rest.as(await rest.newPerson(admin, "Ann")).get(path));
     await rest.ok(422, rest.as(admin).get(`${path}?parts=secrets`));
   });
 
-  it("sends an observer all parts of the overview, or only the requested ones", async () => {
+  it("a read-only operator receives all sections of the overview, or only the requested ones", async () => {
     const otto = await createObserver("Otto");
     const [some, all] = [await watch(otto, "?parts=queues"), await watch(otto)];
     for (const part of ["health", ...OVERVIEW_PARTS])

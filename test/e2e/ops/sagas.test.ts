@@ -68,7 +68,7 @@ describe("stuck sagas", () => {
   const listSteps = ({ story }: Body): string[] =>
     story.steps.map(({ eventType }: Body) => eventType);
 
-  it("resuming a stuck saga runs its overdue step, and a concurrent resume gets SAGA_HANDLED", async () => {
+  it("resuming a stuck saga runs its overdue step, and a concurrent second request gets the error SAGA_HANDLED", async () => {
     const booking = await house.book(ann, await house.newCourt(), 60);
     const { id: paymentId } = await till.paymentOf(ann, booking.id);
     await house.until(
@@ -103,7 +103,7 @@ describe("stuck sagas", () => {
     expect((await intervene(newId(), "resume")).status).toBe(404);
   });
 
-  it("resuming doesn't expire a paid booking whose payment event is a dead letter", async () => {
+  it("resuming a saga does not expire a paid booking whose payment event was dead-lettered", async () => {
     const booking = await house.book(ann, await house.newCourt(), 80);
     const db = world.client.db(`${world.env.DB_PREFIX}_booking`);
     await db.command({

@@ -56,14 +56,14 @@ const show = async (query = "") =>
 const listFaults = async (query?: string) =>
   (await show(query)).items.filter(({ code }) => code !== "disk_low");
 
-it("reports no faults for a healthy product", async () => {
+it("the self-check reports no faults on a healthy installation", async () => {
   expect(await show()).toEqual({ checkedAt: null, items: [] });
   await checkAfterMinutes(0);
   expect((await show()).checkedAt).toBe(new Date(now).toISOString());
   expect(await listFaults()).toEqual([]);
 });
 
-it("e-mails a failed backup and a dead letter once, even across a restart, and again when they are resolved", async () => {
+it("a failed backup and a dead letter are reported by e-mail once, even across a restart, and again when resolved", async () => {
   await rest.ok(200, rest.as(admin).patch("/users/me", { locale: "de" }));
   await recordBackupFailure(database("ops"), { at: new Date(), reason: "No room" });
   const letters = database("search").collection(DEAD_LETTERS);
@@ -106,7 +106,7 @@ it("e-mails a failed backup and a dead letter once, even across a restart, and a
   expect(await checkAfterMinutes(10)).toEqual([expect.stringContaining("nicht mehr zu")]);
 });
 
-it("sends the alert without a database or running nodes, and retries after the mail server rejects it", async () => {
+it("the alert e-mail is sent even if the database and all nodes are down, and is retried if the mail server rejects it", async () => {
   const down = {
     url: `http://127.0.0.1:${await claimRandomPort()}`,
     mongoUrl: undefined,
@@ -136,7 +136,7 @@ it("sends only one e-mail about a start that fails repeatedly", async () => {
   expect(mails).toEqual([expect.stringContaining("No mongod")]);
 });
 
-it("with several machines, only one e-mails shared faults, and each e-mails its own faults", async () => {
+it("with several machines, a cluster-wide fault is e-mailed by only one of them, and a local fault by the affected one", async () => {
   const env = { ...world.env, SMTP_URL: smtp.url };
   const [first, second, worker] = ["first", "second", "worker"].map((machine) => {
     const dataDir = newFolder(defer);

@@ -158,20 +158,20 @@ describe("authorization matrix", () => {
     );
 
     if (isObserverRoute(route))
-      it("an observer gets the same status as an administrator", async () => {
+      it("a read-only operator (observer) gets the same status as an administrator", async () => {
         const { status } = await send(route, await sharedRequest(), house.observer);
         const administrators = getOutcome("admin");
         expect(status).toBe(administrators === "ok" ? 200 : Number(administrators));
       });
     else if (!["public", "user"].includes(route.def.access))
-      it("an observer gets 403", async () => {
+      it("a read-only operator (observer) gets 403", async () => {
         const { status } = await send(route, await sharedRequest(), house.observer);
         expect(status).toBe(403);
       });
     // On the remaining routes, an observer may do only what a resident of another building may do: manage their own
     // account.
     else if (/^4/.test(getOutcome("residentB")))
-      it("an observer is rejected like a resident of another building", async () => {
+      it("a read-only operator (observer) is rejected like a resident of another building", async () => {
         const { status } = await send(route, await sharedRequest(), house.observer);
         expect(Math.floor(status / 100)).toBe(4);
       });

@@ -143,7 +143,7 @@ describe("input normalisation", () => {
     },
   );
 
-  it("the upgrade gives old units a normalised name key, and keeps both units if their keys collide", async () => {
+  it("the upgrade normalises the names of existing units for comparison, and keeps both units if two names then collide", async () => {
     const fresh = {
       buildingId: newId(),
       floor: 1,
@@ -179,7 +179,7 @@ describe("input normalisation", () => {
     ).rejects.toThrow(/E11000/);
   });
 
-  it("after one login rehashes an unnormalised password, it works in every Unicode normal form", async () => {
+  it("a password stored without Unicode normalisation is rehashed at login, and then works in every normal form", async () => {
     const users = broker.backbone
       .database("iam")
       .collection<{ _id: string; passwordHash: string }>("users");

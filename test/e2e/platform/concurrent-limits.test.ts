@@ -80,7 +80,7 @@ describe("limits under concurrent requests", () => {
       unique: () => ({ tokenHash: newId() }),
     }));
 
-  it("a user can't exceed 50 unattached files", () =>
+  it("a user can't exceed 50 uploads that are not attached to anything", () =>
     expectLimit({
       send: () => upload("/files?name=a.png"),
       stored: ["community", "content_files"],

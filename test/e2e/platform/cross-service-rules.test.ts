@@ -23,8 +23,8 @@ const {
   mailsTo,
 } = await setUpRules();
 
-describe("a building's named manager", () => {
-  it("the named manager gets the manager role, and loses it when another one is named", async () => {
+describe("the manager entered in a building's record", () => {
+  it("the user entered as the building's manager gets the manager role, and loses it when replaced", async () => {
     const [first, second] = [
       await rest.newPerson(admin, "First"),
       await rest.newPerson(admin, "Second"),
@@ -53,7 +53,7 @@ describe("a building's named manager", () => {
     expect(await manages(await rest.login(first.email, first.password))).toBe(false);
   });
 
-  it("the named manager's role can't be revoked, and an unknown user can't be named", async () => {
+  it("the role of the building's entered manager can't be revoked, and an unknown user can't be entered as manager", async () => {
     const role = `/users/${manager.id}/roles/manager?buildingId=${buildingId}`;
     expect(await rest.as(admin).delete(role)).toMatchObject({
       status: 409,
@@ -94,7 +94,7 @@ describe("ticket assignees", () => {
   });
 });
 
-it("the manager is notified of an unassigned ticket and its comments, and the reporter can't change its unit", async () => {
+it("the manager is notified of a ticket that has no assignee, and of comments on it", async () => {
   const person = await rest.newPerson(admin, "Unheard");
   await rest.ok(200, rest.as(person).patch("/users/me", { phone: "+4930901821" }));
   await rest.moveIn(person, manager, unitId);
@@ -162,7 +162,7 @@ it("a resident moved to another unit keeps their conversations and phone number,
   );
 });
 
-it("an emergency is e-mailed to pending claimants and to contacts without an account", async () => {
+it("an emergency alert is also e-mailed to residents who await verification, and to listed contacts without an account", async () => {
   const waiting = await rest.newPerson(admin, "Waiting");
   await rest.ok(
     201,
@@ -204,7 +204,7 @@ it("an emergency is e-mailed to pending claimants and to contacts without an acc
   expect(items.filter(({ title }: Body) => title.trim() === "")).toEqual([]);
 });
 
-it("an illegal transition's error distinguishes a status that only staff can change from a final status", async () => {
+it("the error for a forbidden ticket status change says whether only staff may make it or the status is final", async () => {
   const person = await rest.newPerson(admin, "Reporter");
   await rest.moveIn(person, manager, unitId);
   const body = {
@@ -262,7 +262,7 @@ describe("registration", () => {
     ).toBe(401);
   });
 
-  it("an unverified address belongs to the last registration, and only the latest e-mail verifies it", async () => {
+  it("if an unverified address is registered again, the new registration replaces the old one and its verification link", async () => {
     const email = "contested@example.com";
     await rest.ok(201, register(email, "Early"));
     const early = await rest.mailedToken(admin, email);

@@ -53,7 +53,7 @@ const database = (service: string) =>
   world.client.db(`${world.env.DB_PREFIX}_${service}`);
 
 describe("account deletion", () => {
-  it("keeps only the name and address that a manager entered for charging fees", () => {
+  it("only the name and address that a manager entered for charging fees are kept", () => {
     expect(
       kept.map(({ name, place }) => `${name}: ${place.split(".")[1]}`).sort(),
     ).toEqual([
@@ -63,7 +63,7 @@ describe("account deletion", () => {
     ]);
   });
 
-  it("no database holds the person's names or addresses once the manager has also erased those entries", async () => {
+  it("no database holds the person's names or addresses once a manager has also erased the records kept for fees", async () => {
     expect(new Set(before.map(({ name }) => name))).toEqual(new Set(Object.keys(names)));
     // Waits for the stored idempotency responses, which are blanked only after the erasing transaction.
     await rest.whenSettled(async () => {
@@ -88,7 +88,7 @@ describe("account deletion", () => {
     expect(inbox).toContain("Somebody would like to work in your building");
   });
 
-  it("keeps search words that other texts also contain, and stored responses about other people", async () => {
+  it("the erasure leaves words that other texts also use in the search index, and keeps cached responses about other people", async () => {
     const { items } = (await rest.as(manager).get("/search?q=wind")).body;
     expect(items).toMatchObject([{ title: "Hello" }]);
     const kept = { answer: { $regex: '"name":"B2"' } };
@@ -98,7 +98,7 @@ describe("account deletion", () => {
   });
 });
 
-it("the search vocabulary restores a deleted word that another text gained concurrently", async () => {
+it("a word removed from the search vocabulary is added again if another text started using it at the same moment", async () => {
   const office = rest.as(manager);
   const post = async (title: string): Promise<string> =>
     (await rest.ok(201, office.post("/posts", { title, body: title }))).body.id;

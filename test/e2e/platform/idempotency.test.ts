@@ -113,7 +113,7 @@ describe("POST with an Idempotency-Key", () => {
     ).toBe(201);
   });
 
-  it("commands of several services replay their first status and body", async () => {
+  it("repeated requests to several different services get the status and body of the first response", async () => {
     const { body } = await rest.as(resident).get("/tickets");
     const id = body.items[0].id;
     const commands: [Person, string, object][] = [
@@ -154,7 +154,7 @@ describe("POST with an Idempotency-Key", () => {
   const loadStoredResponses = (service: string) =>
     database(service).collection<ResponseDoc>("idempotency").find().toArray();
 
-  it("an access code is created once, and is neither stored with the response nor replayed", async () => {
+  it("a repeated request creates no second access code, and the code is neither stored with the response nor shown again", async () => {
     const before = await countCodes();
     const make = (body = {}) =>
       postWithKey(manager, `/units/${unitId}/codes`, "k-secret", body);
@@ -196,7 +196,7 @@ describe("POST with an Idempotency-Key", () => {
     expect(await countCodes()).toBe(before + 1);
   });
 
-  it("a second factor's secret is neither stored nor replayed, and the password doesn't affect the comparison", async () => {
+  it("a repeated second-factor setup does not show the secret again, whichever password it sends", async () => {
     const begin = (currentPassword: string) =>
       postWithKey(resident, "/users/me/second-factor", "k-factor", { currentPassword });
     const { secret } = (await (await begin(resident.password)).json()) as {
@@ -208,7 +208,7 @@ describe("POST with an Idempotency-Key", () => {
     expect(JSON.stringify(await loadStoredResponses("iam"))).not.toContain(secret);
   });
 
-  it("a command that writes nothing is also replayed", async () => {
+  it("a repeated request gets the stored response even if the request changes no data", async () => {
     const question = { buildingId, question: "Who has the key of the attic?" };
     const first = await postWithKey(resident, "/ai/questions", "k-question", question);
     const again = await postWithKey(resident, "/ai/questions", "k-question", question);

@@ -152,7 +152,7 @@ describe("ids that an earlier release stored in upper case", () => {
     }
   });
 
-  it("merging duplicate role copies keeps a held lower-case role, and doesn't restore a role revoked later", () => {
+  it("a role stored under both spellings of an id is kept if the lower-case record grants it, but not if it revoked it later", () => {
     const [held, revoked] = [
       { held: true, version: 3 },
       { held: false, version: 4 },

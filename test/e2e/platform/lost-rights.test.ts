@@ -74,7 +74,7 @@ const newKey = (by: Person, scope: string) =>
 
 const dora = await setUp(() => newPerson("Dora"));
 
-describe("end of a deputy's term", () => {
+describe("end of a deputy manager's appointment, and other losses of rights", () => {
   it("disables only the webhook endpoints whose URL or secret the deputy has set", async () => {
     const [redirected, rotated, touched] = [
       await createEndpoint(manager),
@@ -100,7 +100,7 @@ describe("end of a deputy's term", () => {
     ]);
   });
 
-  it("revokes the deputy's API key, and a second term doesn't restore it", async () => {
+  it("revokes the deputy's API key, and a second appointment doesn't restore it", async () => {
     const end = await deputise(dora);
     const program = rest.as({ token: (await newKey(dora, "tickets:read")).key });
     await rest.ok(200, program.get("/tickets"));
@@ -147,7 +147,7 @@ describe("end of a deputy's term", () => {
     );
   });
 
-  it("keeps the deputy's contact entries, but they verify no claim until a manager invites the contact", async () => {
+  it("contacts that the deputy added are kept, but no longer verify a resident automatically until a manager invites them", async () => {
     const end = await deputise(dora);
     const { id: flat } = await create(manager, `${house}/units`, { name: "B1" });
     const { id } = await create(dora, `/units/${flat}/contacts`, { email: dora.email });
@@ -204,7 +204,7 @@ it("a deputy can neither send a staff invitation to themselves nor accept one th
   await end();
 });
 
-it("revoking an administrator's role ends the deputies, invitations, codes and API keys they created", async () => {
+it("when an administrator loses the role, the deputy appointments, invitations, codes and API keys they created end too", async () => {
   const [ada, deputy] = await Promise.all([newPerson("Ada"), newPerson("Dan")]);
   await rest.ok(200, rest.as(admin).post(`/users/${ada.id}/roles`, { role: "admin" }));
   await rest.renew(ada);
@@ -302,7 +302,7 @@ describe("invitations for the manager role", () => {
   const invite = (by: Person, email: string) =>
     rest.as(by).post(path, { email, role: "manager" });
 
-  it("only administrators can send or withdraw one, and the granted role outlasts a term as deputy", async () => {
+  it("only administrators can send or withdraw a manager invitation, and its role remains when a deputy appointment ends", async () => {
     const mia = await newPerson("Mia");
     const end = await deputise(mia);
     await rest.ok(403, invite(manager, mia.email));
@@ -393,7 +393,7 @@ describe("notifications after losing access", () => {
     expect(await readEverything(eve)).not.toContain("Minutes");
   });
 
-  it("a former deputy loses notifications about claims and managers' posts, even if the term ended under 1.0.0", async () => {
+  it("a former deputy loses notifications meant for managers, even if the appointment ended under release 1.0.0", async () => {
     const [dan, claimant] = [await newPerson("Dan"), await newPerson("Zebulon")];
     const end = await deputise(dan);
     await rest.settled();
@@ -422,7 +422,7 @@ describe("notifications after losing access", () => {
   });
 });
 
-it("an API key with premises:read can list people, but not with their balances", async () => {
+it("an API key with the scope `premises:read` can list people, but can't see their balances", async () => {
   const { key } = await newKey(manager, "premises:read");
   await rest.ok(200, rest.as({ token: key }).get(`${house}/people`));
   await rest.ok(403, rest.as({ token: key }).get(`${house}/people?billing=true`));

@@ -128,7 +128,7 @@ describe("names in responses", () => {
     ]);
   });
 
-  it("names missing from the local copy are fetched on demand, and then kept up to date", async () => {
+  it("a name that a service has not cached is fetched on demand, and then kept up to date", async () => {
     const names = broker.backbone.database("tickets").collection<NameDoc>(NAMES);
     await names.deleteMany({});
     const expected = {

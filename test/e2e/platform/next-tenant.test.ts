@@ -93,7 +93,7 @@ describe("announcements addressed to a flat", () => {
     expect(await listAccessPaths(next, true)).toEqual([]);
   });
 
-  it("a flatmate who lived there then and still does can reach the announcement through every feature", async () => {
+  it("a flatmate who has lived there since before the announcement can still reach it through every feature", async () => {
     expect(await listAccessPaths(mate, false)).toEqual([]);
   });
 
@@ -102,7 +102,7 @@ describe("announcements addressed to a flat", () => {
     expect(await listIds(next, "/search?q=amount")).toEqual([welcome]);
   });
 
-  it("the same visibility applies to residencies that an earlier release stored without verifiedAt", async () => {
+  it("a residency stored by an earlier release without `verifiedAt` follows the same visibility rules", async () => {
     await world.client
       .db(`${world.env.DB_PREFIX}_residency`)
       .collection("residencies")

@@ -58,7 +58,7 @@ it("without optional services the product is ready, and creates no queues or dat
   expect(all).not.toMatch(/[_"](marketplace|billing|ai)[."]/);
 });
 
-it("views, exports and the OpenAPI document are complete, and omit the missing services", async () => {
+it("views, data exports and the OpenAPI document still work, and leave out the services that are not installed", async () => {
   const get = async (who, path) => (await rest.ok(200, rest.as(who).get(path))).body;
   expect(await get(manager, "/start")).toMatchObject({ incomplete: false });
   expect(await get(manager, "/find?q=A1")).toMatchObject({ incomplete: false });
@@ -93,7 +93,7 @@ it("a request that needs a missing service gets SERVICE_NOT_INSTALLED with the s
   });
 });
 
-it("the doctor command expects no queues of missing services, and mentions no systemd in a container", async () => {
+it("the command `doctor` expects no queues for services that are not installed, and no systemd in a container", async () => {
   const { MONGO_URL, AMQP_URL, DB_PREFIX } = world.env;
   const { IN_CONTAINER } = parseEnv(
     /^ENV .*IN_CONTAINER.*/m.exec(dockerfile)[0].split(" ").slice(1).join("\n"),

@@ -111,7 +111,7 @@ describe("pagination and concurrent changes", () => {
       expect((await as.get(`/notifications?cursor=${nextCursor}`)).status).toBe(422);
     });
 
-    it("notifications, residencies and bookings support updatedSince, and reading a notification is a change", async () => {
+    it("notifications, residencies and bookings can be synced with `updatedSince`, which includes notifications marked as read", async () => {
       const [notification] = (await rest.as(resident).get("/notifications?limit=1")).body
         .items;
       const { body: read } = await rest.ok(
@@ -133,7 +133,7 @@ describe("pagination and concurrent changes", () => {
     });
   });
 
-  it("when two managers decide one claim concurrently, one succeeds and the other gets 409", async () => {
+  it("when two managers decide the same residency claim concurrently, one succeeds and the other gets 409", async () => {
     const second = await rest.newPerson(admin, "second-manager");
     await rest.ok(
       200,

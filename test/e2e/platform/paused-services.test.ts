@@ -69,7 +69,7 @@ it("a job paid while the marketplace is paused is booked after it resumes", asyn
   expect((await market.job(olga, jobId)).status).toBe("booked");
 });
 
-it("a paid job is cancelled and refunded if its hours pass while the marketplace is paused", async () => {
+it("a paid job is cancelled and refunded if its time slot passes while the marketplace service is paused", async () => {
   const hours = time();
   const quote = await market.offered(olga, pat, listing, hours);
   const { jobId } = await market.ok(200, market.accept(olga, quote));
@@ -83,7 +83,7 @@ it("a paid job is cancelled and refunded if its hours pass while the marketplace
   expect(refundedAmount).toBe(amount);
 });
 
-it("an offer accepted twice during a pause is booked, although its first payment expired", async () => {
+it("an offer is booked if its first payment expires and it is accepted again, all while the marketplace service is paused", async () => {
   const quote = await market.offered(olga, pat, listing, time());
   await rest.settled();
   const accept = async () => (await market.ok(200, market.accept(olga, quote))).jobId;
@@ -134,7 +134,7 @@ it("an announcement undone while notifications are paused is not e-mailed, but a
   expect([await countMails(right), await countMails(wrong)]).toEqual([1, 0]);
 });
 
-it("a ticket whose contractor was booked while tickets were paused doesn't breach its response deadline", async () => {
+it("a ticket doesn't miss its response deadline if a tradesperson was booked for it while the ticket service was paused", async () => {
   const [{ id: unitId }] = (await read(manager, `/buildings/${buildingId}/units`)).items;
   const report = () =>
     market.ok(

@@ -9,7 +9,7 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 
 const product = await setUp(openCareers);
 
-it("each user's access matches the reference model after every step of a random sequence of life events", async () => {
+it("after each of many random changes to residencies, roles and accounts, every user has exactly the expected access", async () => {
   const taken = await playCareers(product, 1, 30);
   expect(new Set(taken)).toEqual(new Set(Object.keys(STEPS)));
 });

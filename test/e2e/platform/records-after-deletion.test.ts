@@ -85,7 +85,7 @@ describe("an owner who deletes her user account", () => {
     (await read(`${building}/people?unitId=${id}`)).items[0].people;
   const corrections = async () => (await read(`${building}/fee-corrections`)).corrections;
 
-  it("the owner stays the payer, on the same payer account, until a manager ends and erases her record", async () => {
+  it("the owner is still charged fees on the same payer account, until a manager ends and erases her owner record", async () => {
     const owners = [
       await newOwner("Ida", "Winter, Ida"),
       await newOwner("Jo"),
@@ -161,7 +161,7 @@ describe("an owner who deletes her user account", () => {
     expect(await corrections()).toEqual(before);
   });
 
-  it("the owner's record is kept without a name if the user.deleted event has none", async () => {
+  it("the owner's record is kept without a name if the `user.deleted` event contains no name", async () => {
     const lea = await newOwner("Lea");
     await db("iam").collection("users").deleteOne({ _id: lea.id });
     await broker.backbone
@@ -194,7 +194,7 @@ describe("an owner who deletes her user account", () => {
   const listLostPayers = async () =>
     (await read(`${building}/people?limit=1`)).lostPayers;
 
-  it("an owner removed by an earlier release is listed as a lost payer until a new owner is entered", async () => {
+  it("a flat whose owner an earlier release removed is listed as having lost its payer, until a new owner is entered", async () => {
     const mia = await newOwner("Mia");
     await simulateOldDeletion(mia);
     expect(await listLostPayers()).toMatchObject([
@@ -206,7 +206,7 @@ describe("an owner who deletes her user account", () => {
     expect(await listLostPayers()).toEqual([]);
   });
 
-  it("a lost payer who is entered again is charged whole months on her old payer account", async () => {
+  it("an owner whom an earlier release removed, and who is entered again, is charged whole months on her old payer account", async () => {
     const nia = await newOwner("Nia");
     await callOk(manager, "PATCH", `/units/${nia.unitId}`, {
       firstDay: `${month(-1)}-01`,
@@ -230,7 +230,7 @@ describe("an owner who deletes her user account", () => {
   });
 });
 
-it("an e-mailed invoice link stops working when the wrongly linked user is unlinked from the payer account", async () => {
+it("an e-mailed invoice link stops working when its recipient is unlinked from the payer account", async () => {
   const tom = await rest.newPerson(admin, "Tom");
   await rest.moveIn(tom, manager, unitId);
   const buyer = { name: "Nora", address: "1 Lime Street", country: "DE" };
@@ -256,7 +256,7 @@ it("an e-mailed invoice link stops working when the wrongly linked user is unlin
   expect(JSON.stringify(await read("/notifications", tom))).not.toContain(more.id);
 });
 
-it("a debt reminder is withdrawn when the wrongly linked user is unlinked from the payer account", async () => {
+it("a payment reminder is withdrawn when its recipient is unlinked from the payer account", async () => {
   const uma = await rest.newPerson(admin, "Uma");
   await rest.moveIn(uma, manager, unitId);
   const { id } = await post(`${building}/payer-accounts`, { name: "Otto Old" });
@@ -346,7 +346,7 @@ describe("orders placed for a building", () => {
     expect((await read(job, joe)).contact).toBeNull();
   });
 
-  it("the migration gives old on-account orders to the building, but not an order a manager pays personally", async () => {
+  it("the migration transfers old orders billed to the building from the manager to the building, but not personal orders", async () => {
     const { joe, next } = await team;
     const tickets = [];
     for (const title of ["Open", "Done"])
@@ -409,7 +409,7 @@ describe("orders placed for a building", () => {
     expect(await mailsTo(gone)).not.toContain("Chimney");
   });
 
-  it("a tradesperson who is removed from the staff list is no longer admitted, and gets no more orders", async () => {
+  it("a tradesperson who is removed from the staff list loses their approval for the building, and gets no more orders", async () => {
     const pete = await newWorker("Pete", "provider");
     const request = { userId: pete.id, title: "Gate", description: "It sticks." };
     const { providerId } = await post(`${building}/quotes`, request);

@@ -26,13 +26,13 @@ describe("life of a ticket, end to end", () => {
   it("a manager creates an access code, and the resident claims the unit with it", () =>
     journey.claim());
 
-  it("a reported ticket is readable immediately, followed by notifications, search hit, AI triage and events", () =>
+  it("a new ticket can be read immediately, and is then indexed for search, triaged by the AI and announced in notifications", () =>
     journey.report());
 
   it("search matches prefixes and typos, escapes HTML, and hides the ticket from unauthorized users", () =>
     journey.search());
 
-  it("an operator can see what retention deletes, and preview the effect of another retention setting", async () => {
+  it("an operator can see which data is due for deletion, and preview the effect of another retention period", async () => {
     const ask = async (query = ""): Promise<RetentionReport[]> => {
       const { body } = await rest.ok(200, rest.as(admin).get(`/ops/retention${query}`));
       expect(body.unavailable).toEqual([]);
@@ -59,7 +59,7 @@ describe("life of a ticket, end to end", () => {
   it("the ticket is assigned, worked on, resolved and closed, and an illegal transition lists the legal ones", () =>
     journey.work());
 
-  it("years later, only collections with a declared retention have expired, and no invoice, ledger or audit data", async () => {
+  it("years later, only data with a declared retention period has expired, and invoices, ledger and audit data remain", async () => {
     await broker.stop();
     const all = await findExpiringCollections(world.client, world.env.DB_PREFIX, {
       "billing/dead_letters": { status: "open" },

@@ -16,7 +16,7 @@ const { rest, manager, building } = await setUp(async (defer) => {
 });
 const numbers = Array.from({ length: CHUNK_SIZE + 1 }, (_, n) => n);
 
-describe("resident list longer than one chunk", () => {
+describe("a resident list that is imported in several chunks", () => {
   const send = (lines: string[]) =>
     manager.post(`${building}/import`, ["unit,name", ...lines].join("\n"), {
       "content-type": "text/csv",
@@ -46,8 +46,8 @@ describe("resident list longer than one chunk", () => {
   });
 });
 
-describe("bank statement longer than one chunk", () => {
-  it("recognises every transfer that an earlier statement already contained", async () => {
+describe("a bank statement that is imported in several chunks", () => {
+  it("every transfer that an earlier statement already contained is recognised as a duplicate", async () => {
     await rest.settled();
     await rest.ok(200, manager.patch(`${building}/billing`, { iban: IBAN }));
     const send = async (some: number[]) => {

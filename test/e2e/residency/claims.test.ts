@@ -7,7 +7,7 @@ import { setUpOnboarding } from "../../support/fixtures/onboarding.ts";
 const { clock, rest, admin, home, travel, manager, newUnit, newCode } =
   await setUpOnboarding();
 
-describe("claiming a flat without a code", () => {
+describe("claiming to live in a flat, without an access code", () => {
   const searchBuildings = async (person: Person, q: string) =>
     (
       await rest.ok(
@@ -16,7 +16,7 @@ describe("claiming a flat without a code", () => {
       )
     ).body.items;
 
-  it("a newcomer finds the building by address and claims a flat by name, and a manager decides", async () => {
+  it("a newcomer finds the building by its address and enters the flat's name, and a manager decides on the claim", async () => {
     const far = { name: "Birch", address: "12 Lime Street", timeZone: "Europe/Berlin" };
     await rest.ok(201, rest.as(admin).post("/buildings", far));
     const unitId = await newUnit("W 7");
@@ -74,7 +74,7 @@ describe("claiming a flat without a code", () => {
     await rest.ok(201, rest.as(max).post("/residencies", { code }));
   });
 
-  it("a building that is not findable can be neither searched nor claimed by unit name", async () => {
+  it("a building that is hidden from the public search can't be found, and its flats can't be claimed by name", async () => {
     const { buildingId } = home;
     const one = await rest.newPerson(admin, "Hidden");
     const show = (findable: boolean) =>
@@ -150,7 +150,7 @@ describe("returning former residents", () => {
     ).body;
 
   it.each(["end", "revoke", "reject"] as const)(
-    "after a manager removes a user (%s), only a new code verifies them again",
+    "a resident whom a manager has removed (%s) needs a new access code to be verified again",
     async (verb) => {
       const person = await rest.newPerson(admin, `Sent-${verb}`);
       const unit = await newUnit(`sent ${verb}`);
@@ -197,7 +197,7 @@ describe("returning former residents", () => {
   });
 });
 
-it("renaming a unit rejects a name already used in the building, and a stale If-Match", async () => {
+it("renaming a unit fails if the name is already used in the building, or if the If-Match version is stale", async () => {
   const as = rest.as(home.manager);
   const { body } = await rest.ok(
     201,

@@ -7,7 +7,7 @@ import { setUpContacts } from "../../support/fixtures/contacts.ts";
 const { world, rest, admin, home, path, csv, listed } = await setUpContacts();
 
 describe("contact list", () => {
-  it("a claim is verified automatically only if the user's e-mail address is listed for that unit", async () => {
+  it("a residency claim is verified automatically only if the user's e-mail address is in that unit's contact list", async () => {
     const contacts = [{ email: "Ann@Example.com ", unit: "a1" }];
     expect(await rest.as(home.manager).post(path(), { contacts })).toMatchObject({
       status: 200,
@@ -153,7 +153,7 @@ describe("contact list", () => {
     },
   );
 
-  it("suggests the unit 007 when a row has lost the leading zeros and says 7", async () => {
+  it('the import error suggests the unit "007" when a row has lost the leading zeros and says "7"', async () => {
     await rest.ok(
       201,
       rest

@@ -63,7 +63,7 @@ describe("building documents", () => {
       .filter(({ subject }: Body) => subject?.id === id)
       .map(({ title }: Body) => title);
 
-  it("an uploaded PDF is searchable by its full text and notifies residents, also after a new revision", async () => {
+  it("an uploaded PDF and each new revision of it can be found by full-text search, and residents are notified", async () => {
     const rules = await pdf(
       "Quiet from ten at night. ".repeat(900),
       "Drums are played in the laundry.",
@@ -172,7 +172,7 @@ describe("building documents", () => {
     expect(await searchIds(manager, "ninety")).toEqual([made.id]);
   });
 
-  it("accepts a picture without text, sends no notification with tell=false, and rejects other file types", async () => {
+  it("accepts a picture without any text, rejects unsupported file types, and notifies nobody with `tell=false`", async () => {
     const { body: made } = await rest.ok(
       201,
       send(manager, "title=Plan&kind=other&tell=false&name=plan.png", PNG),
@@ -194,7 +194,7 @@ describe("building documents", () => {
 
   const addPlan = () => send(manager, "title=Plan&kind=other&tell=false&name=a.png", PNG);
 
-  it("rejects a revision above the document's limit of revisions", async () => {
+  it("rejects a new revision once a document has the maximum number of revisions", async () => {
     const { id } = (await rest.ok(201, addPlan())).body;
     await world.client
       .db(`${world.env.DB_PREFIX}_residency`)
@@ -206,7 +206,7 @@ describe("building documents", () => {
     expect((await rest.ok(409, revise())).body.code).toBe("DOCUMENT_REVISIONS_FULL");
   });
 
-  it("rejects a document above the building's limit until another document is deleted", async () => {
+  it("rejects a new document while the building has the maximum number of documents", async () => {
     const { id } = (await rest.ok(201, addPlan())).body;
     await copyUpTo(world, ["residency", DOCUMENTS], { buildingId }, MAX_DOCUMENTS);
     expect((await rest.ok(409, addPlan())).body.code).toBe("BUILDING_DOCUMENTS_FULL");

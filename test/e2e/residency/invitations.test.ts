@@ -12,7 +12,7 @@ const accept = (token: string, more: object = {}) =>
   rest.post("/auth/accept-invitation", { token, ...more });
 
 describe("contact list", () => {
-  it("a user with a listed e-mail address is offered the unit, whether they registered before or after", async () => {
+  it("a user whose e-mail address is in a unit's contact list is invited to join it, whenever they registered", async () => {
     const unitId = await newUnit("Offer 1");
     const early = await rest.newPerson(admin, "Early");
     const entry = (email: string) =>

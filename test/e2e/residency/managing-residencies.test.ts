@@ -43,7 +43,7 @@ describe("residency dates", () => {
     expect((await rest.as(nia).post("/tickets", ticket)).status).toBe(404);
   });
 
-  it("a resident can give notice and a manager can change the date, but an ended residency can't be reopened", async () => {
+  it("a resident can set their move-out date and a manager can change it, but an ended residency can't be reopened", async () => {
     const unitId = await newUnit("Calendar 2");
     const oli = await rest.newPerson(admin, "Oli");
     const { id } = (
@@ -146,7 +146,7 @@ describe("managing units and residents", () => {
     ).toBe(404);
   });
 
-  it("the code sheet is a PDF with one page per unit, each with a code that claims that unit", async () => {
+  it("the printable sheet of access codes is a PDF with one page and one working code for each unit", async () => {
     const unitIds = [await newUnit("Їжак 1"), await newUnit("Sheet 2")];
     const path = `/buildings/${home.buildingId}/code-sheet`;
     const response = await fetch(`${rest.url}/api/v1${path}`, {
@@ -179,7 +179,7 @@ describe("managing units and residents", () => {
     expect((await manager().post(path, { unitIds: [home.buildingId] })).status).toBe(404);
   });
 
-  it("the code sheet reports in a header how many units exceed its page limit", async () => {
+  it("a response header says how many units were left out of the access code PDF because of its page limit", async () => {
     const { buildingId, manager: own } = await rest.newBuilding(admin, "Block");
     await copyUpTo(
       world,
@@ -232,7 +232,7 @@ describe("managing units and residents", () => {
     ]);
   });
 
-  it("retiring a unit needs confirmation of who is affected, ends its residencies, and frees its name", async () => {
+  it("retiring a unit requires confirming the affected residents, ends their residencies, and frees the unit's name", async () => {
     const unitId = await newUnit("Retire 1");
     const quin = await rest.newPerson(admin, "Quin");
     const code = await newCode(unitId, { maxUses: 2 });
@@ -271,7 +271,7 @@ describe("managing units and residents", () => {
     expect(items).toMatchObject([{ id: unitId }]);
   });
 
-  it("a manager can retire a building, and only an administrator can restore it", async () => {
+  it("a manager can retire (archive) a building, and only an administrator can restore it", async () => {
     const { buildingId, unitId, manager: own } = await rest.newBuilding(admin, "Elm");
     const as = rest.as(own);
     const ray = await rest.newPerson(admin, "Ray");

@@ -146,7 +146,7 @@ describe("spreadsheet import", () => {
   });
 });
 
-it("charge and bank statement imports take options from the query, and a rejection shows the parsed columns", async () => {
+it("imports of charges and bank statements accept options as query parameters, and their errors show the parsed columns", async () => {
   await rest.ok(
     200,
     manager.patch(`${building}/billing`, { iban: IBAN, currency: "EUR" }),

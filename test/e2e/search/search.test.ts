@@ -193,7 +193,7 @@ describe("search", () => {
       expect(JSON.stringify(await collection.find().toArray())).not.toMatch(/xylophone/i);
   });
 
-  it("search stays available during a rebuild, which restores documents missing from the log or the index", async () => {
+  it("search stays available while the index is rebuilt, and the rebuild restores missing documents", async () => {
     const db = broker.backbone.database("search");
     const all = async () =>
       (await search(admin, "q=lantern&limit=100")).items.map(({ id }: Body) => id).sort();
@@ -243,7 +243,7 @@ describe("search", () => {
     }, "the end of the generation before");
   });
 
-  it("a rebuild that keeps failing on one page ends with a reason, and the next rebuild succeeds", async () => {
+  it("an index rebuild that keeps failing on one batch stops and reports why, and the next rebuild succeeds", async () => {
     const db = broker.backbone.database("search");
     const before = await titles(admin, "q=lantern&limit=100");
     const { live } = await readIndex(db);

@@ -33,7 +33,7 @@ beforeEach(() => {
   server.requests.length = 0;
 });
 
-it("search finds and highlights synonyms in three languages, ranks exact words first, and respects audiences", async () => {
+it("search finds and highlights synonyms in three languages, and ranks exact matches first", async () => {
   expect(await titles("elevator")).toEqual(["Works", "Lift"]);
   for (const q of ["Aufzug", "ліфти"]) expect(await titles(q)).toEqual(["Lift", "Works"]);
   expect((await hits("basement"))[0].snippet).toContain("<mark>Keller</mark>");
@@ -65,7 +65,7 @@ const rephrasing =
   (request) =>
     request.system.includes('"queries"') ? completion({ queries }) : otherwise(request);
 
-it("a question without hits is rephrased by the model, with names masked and the caller's rights applied", async () => {
+it("the AI rephrases a question that finds nothing, without seeing names, and the user gets only hits they may see", async () => {
   server.behave = rephrasing(["chess club", "Schachverein"]);
   const { body } = await ask(
     "Whom can Ann of Lime Street checkmate? Ask ann@example.com",
@@ -76,7 +76,7 @@ it("a question without hits is rephrased by the model, with names masked and the
   expect(server.heard).not.toMatch(/\bAnn\b|Lime|example\.com|wombat/);
 });
 
-it("a question with hits is not rephrased, and no question is rephrased twice", async () => {
+it("the AI does not rephrase a question that has search hits, and never rephrases a question twice", async () => {
   server.behave = rephrasing(["unicorns"]);
   expect((await ask("When is chess?")).body.found).toBe(true);
   expect(server.requests).toHaveLength(1);
@@ -84,7 +84,7 @@ it("a question with hits is not rephrased, and no question is rephrased twice", 
   expect(server.requests).toHaveLength(2);
 });
 
-it("if the model's response is invalid, the local rules quote a whole sentence or find nothing", async () => {
+it("if the AI's response is invalid, the rule-based fallback answers with a whole quoted sentence or not at all", async () => {
   const nonsense: Behaviour = () => completion({ nonsense: true });
   server.behave = nonsense;
   expect((await ask("Wann wird der Keller entrümpelt?")).body).toMatchObject({

@@ -52,7 +52,7 @@ describe("event stream", () => {
     for (const listener of open.splice(0)) listener.close();
   });
 
-  it("a new ticket's event reaches its reporter, staff and administrators, but not neighbours, and has no text", async () => {
+  it("a new ticket's event, without the ticket's text, reaches its reporter, staff and administrators, but not neighbours", async () => {
     const [ann, bob, sam, admin] = await Promise.all(
       [all.ann, all.bob, all.staff, all.admin].map((one) => listen(one)),
     );
@@ -146,7 +146,7 @@ describe("event stream", () => {
     ]);
   });
 
-  it("a Last-Event-ID that is unknown or no longer kept produces a gap event, and a malformed one gets 422", async () => {
+  it("an unknown or expired Last-Event-ID produces a `gap` event, and a malformed one gets 422", async () => {
     const listener = await listen(all.ann, { lastId: "999999999999999" });
     const gap = await listener.hears(({ event }) => event === "gap");
     expect(Number(gap.id)).toBeLessThan(999_999_999_999_999);
@@ -174,7 +174,7 @@ describe("event stream", () => {
     expect(bob.events).not.toContainEqual(["ticket.created", id]);
   });
 
-  it("a revoked role or a logout ends the stream without waiting for the periodic check", async () => {
+  it("revoking a role or logging out ends the user's stream immediately", async () => {
     const worker = await rest.newPerson(all.admin, "Wim");
     const role = { role: "staff", buildingId: all.buildingId };
     await rest.ok(200, rest.as(all.admin).post(`/users/${worker.id}/roles`, role));

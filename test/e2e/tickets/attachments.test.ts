@@ -146,7 +146,7 @@ describe("attachments", () => {
     expect(files).toBe(await database().collection("attachments").countDocuments({}));
   });
 
-  it("a ticket accepts only 20 of 30 concurrent uploads and none once cancelled, and a stranger gets 404", async () => {
+  it("a ticket accepts only 20 of 30 concurrent uploads, and none after it is cancelled", async () => {
     const id = await ticket();
     const answers = await Promise.all(
       Array.from({ length: 30 }, (_, n) => upload(PNG, `${n}.png`, id)),

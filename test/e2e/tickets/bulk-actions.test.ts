@@ -265,7 +265,7 @@ describe("working with several tickets", () => {
     expect([refused.status, refused.body.code]).toEqual([409, "DUPLICATE_ELSEWHERE"]);
   });
 
-  it("duplicates from earlier merges count towards a ticket's limit of duplicates", async () => {
+  it("the limit on a ticket's duplicates also counts those from earlier merges", async () => {
     const { id } = await report("Main");
     const mergeOne = async () =>
       rest

@@ -94,7 +94,7 @@ describe("tickets that report a danger", () => {
     expect(alert.body).toContain(`Gas: ${ticket.buildingName}, ${ticket.unitName}.`);
   });
 
-  it("a priority that staff have lowered stays low until a different danger is reported", async () => {
+  it("after staff lower a ticket's priority, only a report of a different danger raises it again", async () => {
     const ticket = await report(GAS);
     expect(await change(carl, ticket, { priority: "low" })).toMatchObject({
       priority: "low",
@@ -137,7 +137,7 @@ describe("tickets that report a danger", () => {
     expect(await findNotifications(sue, ticket, "danger_alert")).toEqual([]);
   });
 
-  it("the local rules triage the ticket when the AI provider rejects the request", async () => {
+  it("the built-in rules triage the ticket when the AI provider rejects the request", async () => {
     const { id } = await report(GAS);
     await rest.settled();
     const path = `/ai/results?subjectType=ticket&subjectId=${id}`;

@@ -205,7 +205,7 @@ describe("tickets on behalf of callers", () => {
     expect(ended.body.caller).toEqual({ name: "Aunt May" });
   });
 
-  it("rejects a caller entered by a resident, and a reporter who doesn't live there", async () => {
+  it("a resident can't record a ticket for a caller, and staff can't name a reporter who doesn't live there", async () => {
     const sent = { unitId, category: "other", title: "x", description: "y" };
     expect(
       await rest.as(resident).post("/tickets", { ...sent, caller: { name: "Bob" } }),
@@ -262,7 +262,7 @@ describe("teams", () => {
     expect(await titles(`teamId=${team.id}&assigneeId=${caretaker.id}`)).toHaveLength(1);
   });
 
-  it("a ticket's history shows the name of the team that it got from a merged duplicate", async () => {
+  it("when a ticket takes over the team of a merged duplicate, its history shows the team's name", async () => {
     const [main, duplicate] = [await report(), await report({ category: "noise" })];
     const asManager = rest.as(manager);
     await rest.ok(
@@ -277,7 +277,7 @@ describe("teams", () => {
     });
   });
 
-  it("rejects a member who is not staff of the building, and a category that another team has", async () => {
+  it("rejects a team member who is not on the building's staff, and a category that belongs to another team", async () => {
     const path = `/buildings/${buildingId}/teams`;
     expect(
       await rest

@@ -23,7 +23,7 @@ const {
 const DAY_MS = 24 * 3_600_000;
 
 describe("ticket comments", () => {
-  it("both sides see public comments and the reporter is notified, but internal comments stay with staff", async () => {
+  it("public comments are visible to the reporter and staff, while internal comments are visible only to staff", async () => {
     const { id, number, title: problem } = await create();
     await rest.ok(
       201,
@@ -116,7 +116,7 @@ describe("ticket deadlines", () => {
     expect((await get(loud.id)).status).toBe("open");
   });
 
-  it("an unanswered ticket breaches each SLA clock once, and the manager is notified of each", async () => {
+  it("an unanswered ticket misses each of its SLA deadlines once, and the manager is notified each time", async () => {
     const { id } = await create({ priority: "urgent" });
     await wait(14 * DAY_MS);
     const breached = await rest.whenSettled(async () => {
@@ -145,7 +145,7 @@ describe("ticket deadlines", () => {
     await rest.whenSettled(hasTwoAlerts, "two notices to the manager");
   });
 
-  it("a late ticket counts as overdue until it is resolved, and as breached permanently", async () => {
+  it("a late ticket stops counting as overdue once it is resolved, but still counts as an SLA breach", async () => {
     const late = await create({ title: "Belated", priority: "urgent" });
     await wait(14 * DAY_MS);
     await create({ title: "Belated too, but in time" });

@@ -58,7 +58,7 @@ describe("service hours", () => {
     await rest.renew(admin, resident, manager);
   };
 
-  it("changing holidays, weekly hours, closed days or targets recalculates the due time of open tickets", async () => {
+  it("changing the holidays, opening hours, closed days or SLA targets recalculates the due time of open tickets", async () => {
     const { id, dueAt } = await report();
     expect(dueAt).toMatch(/^2027-03-26T08/);
     const { body: service } = await rest.ok(
@@ -136,7 +136,7 @@ describe("service hours", () => {
     });
   });
 
-  it("an overdue ticket escalates to the next level after the set service hours, but a resolved ticket doesn't", async () => {
+  it("an overdue ticket is escalated to the next level after the configured working hours, unless it is resolved", async () => {
     const businessHours = { days: [1, 2, 3, 4, 5], from: "08:00", to: "18:00" };
     await rest.ok(
       200,

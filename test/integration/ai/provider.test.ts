@@ -23,7 +23,7 @@ import {
 const { server, db, time, provider } = await setUpProvider();
 
 describe("external AI provider", () => {
-  it("sends the API key and the model, keeps user text out of the system prompt, and reports the model", async () => {
+  it("a request carries the API key and the model's name, and keeps user text out of the system prompt", async () => {
     const ai = provider();
     expect(await ai.moderate("Hello.", nobody)).toMatchObject({ flagged: false });
     const [{ authorization, model, system, user }] = server.requests as [

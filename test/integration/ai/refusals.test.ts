@@ -66,7 +66,7 @@ describe("reasoning models", () => {
 });
 
 it.each(["json_schema", undefined])(
-  "switches to the response format %s if the server supports no other",
+  "switches to the response format %s if the AI provider supports no other",
   async (supportedFormat) => {
     server.behave = (request) =>
       JSON.parse(request.text).response_format?.type === supportedFormat

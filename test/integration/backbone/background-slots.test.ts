@@ -54,7 +54,7 @@ const broker = await setUp(async (defer) => {
   return broker;
 });
 
-describe("transaction slots shared by a node's consumers", () => {
+describe("the limit on concurrent transactions of a node's consumers", () => {
   const create = (n: number, mode = "note") => broker.call("tickets.create", { n, mode });
   const waitUntilHandled = (n: number) =>
     waitFor(() => handledAt.has(n), { message: `event ${n} to be handled` });
@@ -63,7 +63,7 @@ describe("transaction slots shared by a node's consumers", () => {
     handledAt.clear();
   });
 
-  it("a small transaction waits while all slots are taken, then runs after the maximum wait", async () => {
+  it("a small transaction waits while the limit is reached, but runs anyway after the maximum wait", async () => {
     const { slots } = broker.backbone;
     const releaseSlots: (() => void)[] = [];
     while (!slots.taken) releaseSlots.push(slots.begin());
@@ -76,7 +76,7 @@ describe("transaction slots shared by a node's consumers", () => {
     for (const end of releaseSlots) end();
   });
 
-  it("an interactive handler runs even if no slot ever becomes free", async () => {
+  it("a handler marked as interactive runs even while the limit is reached", async () => {
     const { slots } = broker.backbone;
     const releaseSlots = Array.from({ length: availableParallelism() }, () =>
       slots.begin(),

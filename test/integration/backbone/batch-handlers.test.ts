@@ -102,7 +102,7 @@ describe("batch handlers", () => {
     failing.clear();
   });
 
-  it("handles many events in a few calls, and each published event has its own causation id", async () => {
+  it("many events are handled in a few calls, and each follow-up event names the event that caused it", async () => {
     const sent = sendAll(100, 30, BATCHED_EVENT_TYPE);
     await waitFor(
       async () => (await kept().countDocuments({ n: { $gte: 100, $lt: 130 } })) === 30,
@@ -119,7 +119,7 @@ describe("batch handlers", () => {
     expect(await db().collection("inbox").countDocuments({})).toBe(30);
   });
 
-  it("handles a single event after the linger time has passed", async () => {
+  it("a single event is handled once the wait for a fuller batch has ended", async () => {
     const startedAt = performance.now();
     send(200);
     await waitFor(() => kept().findOne({ n: 200 }), { message: "it" });
@@ -141,7 +141,7 @@ describe("batch handlers", () => {
     await waitFor(() => kept().findOne({ n: 305 }), { message: "its next try" });
   });
 
-  it("insertMissing leaves an existing document unchanged, and the rest of the batch is stored", async () => {
+  it("`insertMissing` leaves an existing document unchanged, and stores the rest of the batch", async () => {
     const existingId = newId();
     await kept().insertOne({ _id: existingId, n: 599 });
     sendAll(500, 9, BATCHED_EVENT_TYPE);
@@ -166,7 +166,7 @@ describe("batch handlers", () => {
     ).toEqual([10, 1]);
   });
 
-  it("two copies of one event have one effect", async () => {
+  it("an event that is delivered twice takes effect once", async () => {
     const eventId = newId();
     for (let copy = 0; copy < 2; copy++) publish({ eventId, n: 400 });
     await waitFor(() => kept().findOne({ n: 400 }), { message: "its effect" });

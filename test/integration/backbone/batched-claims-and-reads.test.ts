@@ -97,7 +97,7 @@ describe("batched job claims and reads by id", () => {
     [13, 14, 16],
     [40, 41, 60],
   ])(
-    "the lease grows with repeated expiries: %s earlier ones, %s including this one, a lease of %s minutes",
+    "a job's lease gets longer each time it expires: %s earlier expiries, %s in all, give %s minutes",
     async (before, lapses, minutes) => {
       const lapsed = {
         token: "somebody's",
@@ -118,7 +118,7 @@ describe("batched job claims and reads by id", () => {
     },
   );
 
-  it("a released job does not count as an expired lease", async () => {
+  it("handing a claimed job back does not count as an expired lease", async () => {
     const [claimedJob] = (await claimJobs(jobs, claim, 1)) as [JobDoc];
     await releaseJob(jobs, claimedJob);
     expect((await claimJobs(jobs, claim, 1))[0]).toMatchObject({
@@ -151,7 +151,7 @@ describe("batched job claims and reads by id", () => {
     });
   });
 
-  it("reads by id from separate callbacks, as in two requests, share one query", async () => {
+  it("reads by id from separate event loop callbacks, such as two HTTP requests, share one query", async () => {
     const request = (id: string) => setImmediate().then(() => createIdLoader(things)(id));
     const found = await Promise.all([request("a"), request("b")]);
     expect(found.map((doc) => doc?._id)).toEqual(["a", "b"]);

@@ -144,7 +144,7 @@ describe("batched writes in a transaction", () => {
     });
   });
 
-  it("keeps writes batched during reads of other collections and in a loop over a cursor", async () => {
+  it("queued writes are not flushed by reads of other collections, or by a loop over a cursor", async () => {
     await db.collection<Thing>("things").insertMany([{ _id: "a" }, { _id: "b" }]);
     await store.inTransaction(async (tx) => {
       for await (const { _id } of things(tx).find({})) {
@@ -155,7 +155,7 @@ describe("batched writes in a transaction", () => {
     expect(commands).toEqual(["find", "find", "find", "update"]);
   });
 
-  it("keeps writes batched during a read of another id, unless a collation makes the ids equal", async () => {
+  it("queued writes are not flushed by a read of another id, unless a collation makes the ids equal", async () => {
     await db.createCollection("things");
     await db.createCollection("names", { collation: { locale: "en", strength: 1 } });
     await refreshCatalog(db);
@@ -270,13 +270,13 @@ describe("concurrent transactions with only batched writes", () => {
   const published = async () =>
     (await service.published()).map(({ payload }) => payload._id).sort();
 
-  it("the transactions share their commands", async () => {
+  it("concurrent transactions are combined into shared MongoDB commands", async () => {
     await Promise.all(twentyThings.map(make));
     expect(commands.length).toBeLessThan(20);
     expect(await published()).toEqual(twentyThings.map(({ _id }) => _id).sort());
   });
 
-  it("the transactions still share commands if all of them update the same counter", async () => {
+  it("concurrent transactions are combined even if all of them update the same counter", async () => {
     const countUp = async (tx) =>
       things(tx).later.updateOne({ _id: "all" }, { $inc: { n: 1 } }, { upsert: true });
     await Promise.all(twentyThings.map(() => store.inTransaction(countUp)));
@@ -376,7 +376,7 @@ describe("awaited inserts", () => {
     },
   );
 
-  it("the transaction commits nothing if code that nobody awaits continues after an insert", async () => {
+  it("nothing is committed if an unawaited promise chain continues after an insert", async () => {
     const transaction = store.inTransaction(async (tx) => {
       void things(tx)
         .insertOne({ _id: "a" })
@@ -386,7 +386,7 @@ describe("awaited inserts", () => {
     expect(await count("things")).toBe(0);
   });
 
-  it("reads through the raw session see the inserts, and only a service's first such function runs twice", async () => {
+  it("a read that uses `tx.session` directly sees earlier inserts, at the cost of one rerun per service", async () => {
     let runs = 0;
     const insertAndCount = async (tx) => {
       runs++;
@@ -418,7 +418,7 @@ const secondNode = await setUp(start);
   },
 );
 
-describe("inbox entries", () => {
+describe("inbox entries that detect duplicate events", () => {
   const eventId = "0198c0de-0000-7000-8000-000000000001";
   const deliver = (eventType: string) => service.deliver(eventType, {}, { eventId });
 
@@ -432,7 +432,7 @@ describe("inbox entries", () => {
     ]);
   });
 
-  it("a pure handler's writes are batched with the entry, and a duplicate event has no effect", async () => {
+  it("the writes of a handler declared as pure are sent together with its inbox entry, and a duplicate event has no effect", async () => {
     let hooks = 0;
     handle = (tx) => {
       things(tx).later.updateOne({ _id: "a" }, { $inc: { n: 1 } }, { upsert: true });
@@ -459,7 +459,7 @@ describe("inbox entries", () => {
       },
     ],
   ])(
-    "a duplicate event is recognised even if the pure handler fails on %s",
+    "a duplicate event is recognised even if a handler declared as pure fails on %s",
     async (_, handler) => {
       handle = handler;
       expect([await deliver("pure.came"), await deliver("pure.came")]).toEqual([
@@ -469,7 +469,7 @@ describe("inbox entries", () => {
     },
   );
 
-  it("any MongoDB error while writing the entry counts as an outage", async () => {
+  it("any MongoDB error while writing the inbox entry counts as an outage", async () => {
     handle = () => {};
     const error = await failing(2, () => deliver("plain.came").catch((e) => e));
     expect([error.name, isInfrastructureFailure(error)]).toEqual([
@@ -478,7 +478,7 @@ describe("inbox entries", () => {
     ]);
   });
 
-  it("no entry is written if a pure handler fails for a new event", async () => {
+  it("no inbox entry is written if a handler declared as pure fails for a new event", async () => {
     handle = (tx) => things(tx).later.insertMany([{ _id: "a" }, { _id: "a" }]);
     await expect(deliver("pure.came")).rejects.toMatchObject({ code: 11_000 });
     expect(await count("inbox")).toBe(0);

@@ -85,7 +85,7 @@ describe("reads by id", () => {
   });
 });
 
-it("the relay reads an idle outbox only after a new row, or if it may have missed one", async () => {
+it("the relay queries an idle outbox only when a row was added, or when it may have missed a change", async () => {
   const sentAt = new Date();
   const databases = [db.databaseName];
   const monitor = new BacklogAge({

@@ -107,7 +107,7 @@ describe("event consumer", () => {
     await owner.close();
   });
 
-  it("retries a failing event after 0, 1, 2, 4 and 8 s, then dead-letters it; other consumers handle it once", async () => {
+  it("a failing event is retried after 0, 1, 2, 4 and 8 s and then dead-lettered, without affecting other consumers", async () => {
     /**
      * Lets one event fail until it becomes a dead letter, and measures how late its retries were.
      * @returns the most milliseconds by which a retry exceeded 1.5 times its planned delay
@@ -195,7 +195,7 @@ describe("event consumer", () => {
     });
   });
 
-  it("postpones events without using attempts while a called service is down, and resumes automatically", async () => {
+  it("while a service that the handler calls is down, events are postponed without using up their attempts", async () => {
     iam.away = true;
     const events = Array.from({ length: 20 }, () => envelope(7));
     for (const event of events) publish(event);
@@ -245,7 +245,7 @@ describe("event consumer", () => {
     expect(consumer().counts.pauses).toBe(pauses);
   });
 
-  it("postpones only the event of a batch whose dependency is unavailable", async () => {
+  it("in a batch, only the event whose dependency is unavailable is postponed", async () => {
     const { deadLettered } = consumer().counts;
     unanswered.add(17);
     const body = envelope(17);

@@ -57,7 +57,7 @@ const publish = (event: { eventType: string }, options: Options.Publish = {}) =>
     options,
   );
 
-describe("unknown event types that match a wildcard", () => {
+describe("unknown event types that match a wildcard subscription", () => {
   it("the consumer skips and counts another application's event, and the event log stores it", async () => {
     const userId = newId();
     const parcel = envelope(1, { eventType: "parcel.created" }, { userId });
@@ -102,7 +102,7 @@ describe("messages whose headers can't be copied", () => {
   );
 });
 
-it('a dead letter keeps a header table that has the key "!"', async () => {
+it('a dead letter keeps a nested header with the key "!", which amqplib treats as a type marker', async () => {
   // Without the wrapper, amqplib would take the key for the name of a type.
   const odd = { "!": "table", value: { "!": "nothing" } };
   const event = envelope(2, { version: "v9" });

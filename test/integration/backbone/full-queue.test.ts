@@ -23,7 +23,7 @@ async function bindFullQueue(): Promise<void> {
 }
 
 describe("events that a full queue rejects", () => {
-  it("the events reach other queues, stay in the outbox across a restart, and are sent once the queue is deleted", async () => {
+  it("the events still reach other queues, and stay in the outbox across a restart until the full queue is deleted", async () => {
     await bindFullQueue();
     await lab.channel.assertQueue("witness.q");
     await lab.channel.bindQueue("witness.q", "app.events", "#");
@@ -68,7 +68,7 @@ describe("events that a full queue rejects", () => {
     expect(await lab.outbox().countDocuments({ refused: { $exists: true } })).toBe(0);
   });
 
-  it("a rejected row is marked as failed when it is as old as the inbox retention period", async () => {
+  it("the relay gives up on a rejected event once it is as old as the inbox retention period", async () => {
     await bindFullQueue();
     const id = await lab.create(100);
     await waitFor(() => areRefused([id]), { message: "the mark" });

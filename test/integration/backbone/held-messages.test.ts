@@ -17,7 +17,7 @@ const { amqpUrl, connection } = await setUp(async (defer) => {
 const { managementUrl } = testServers();
 
 describe("retries that RabbitMQ can't forward", () => {
-  it("a held retry is included in the length of its retry queue", async () => {
+  it("a retry that RabbitMQ can't forward is still counted in the length of its retry queue", async () => {
     const channel = await connection.createConfirmChannel();
     // RabbitMQ holds the expired message, because its dead-letter target `lab.q` does not exist.
     await channel.assertQueue("lab.retry.1s", {
@@ -55,7 +55,7 @@ describe("retries that RabbitMQ can't forward", () => {
     ["must use https", managementUrl, amqpUrl.replace("amqp:", "amqps:")],
     ["is not a URL", "rabbit", amqpUrl],
   ])(
-    "held retries are not counted, and one warning is logged, if the management URL %s",
+    "such retries are not counted, and one warning is logged, if RabbitMQ's management URL %s",
     async (reason, managementUrl, amqpUrl) => {
       const warnings: unknown[] = [];
       const logger = { warn: (line: unknown) => void warnings.push(line) };

@@ -71,8 +71,8 @@ describe("handlers with a `when` condition", () => {
   });
 });
 
-describe("events that linger to share a transaction", () => {
-  it("a lingering event does not delay a later event whose handler does not linger", async () => {
+describe("events that wait to be batched into one transaction", () => {
+  it("an event that waits for a batch does not delay a later event whose handler runs immediately", async () => {
     const lingeringId = await publish("ticket.closed", { n: 4 });
     const tickets = backbone.database("tickets");
     await waitFor(
@@ -85,7 +85,7 @@ describe("events that linger to share a transaction", () => {
     expect(handled.slice(-2)).toEqual([4, 5]);
   });
 
-  it("lingering ends when the prefetch limit is reached", async () => {
+  it("the wait for a batch ends when the prefetch limit is reached", async () => {
     const eventIds = await Promise.all(
       Array.from({ length: PREFETCH }, () => publish("ticket.closed", { n: 6 })),
     );

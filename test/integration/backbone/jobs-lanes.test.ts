@@ -30,7 +30,7 @@ const broker = await setUp(async (defer) => {
   return broker;
 });
 
-describe("job lanes and rate limits", () => {
+describe("job priorities (lanes), worker pools and rate limits", () => {
   const runners: JobRunner<"tickets">[] = [];
   const db = () => broker.backbone.database("tickets");
   const jobs = () => db().collection<JobDoc<Data>>(JOBS);
@@ -78,7 +78,7 @@ describe("job lanes and rate limits", () => {
     await jobs().deleteMany({});
   });
 
-  it("urgent jobs overtake a long queue in another lane of the same pool", async () => {
+  it("urgent jobs run before a long backlog of other jobs in the same worker pool", async () => {
     const ran: string[] = [];
     const jobRunner = createRunner(
       async (name) => void ran.push(name),
@@ -124,14 +124,14 @@ describe("job lanes and rate limits", () => {
     await waitFor(() => ran.length === 25, { message: "the slow ones" });
   });
 
-  it("rejects a job for a lane that belongs to no pool", async () => {
+  it("rejects a job whose lane is not assigned to any worker pool", async () => {
     const jobRunner = createRunner(nothing, [{ concurrency: 1, lanes: LANES }]);
     await expect(schedule(jobRunner, "nowhere", ["lost"])).rejects.toThrow(
       "no pool has the lane nowhere",
     );
   });
 
-  it("two runners that share a rate gate stay within its rate together", async () => {
+  it("two job runners that share a rate limiter stay within its limit together", async () => {
     const perSecond = 40;
     const name = newId();
     const startTimes: number[] = [];
@@ -153,7 +153,7 @@ describe("job lanes and rate limits", () => {
     });
   });
 
-  it("pausing the gate releases a claimed job without using an attempt, and the job runs after the pause", async () => {
+  it("pausing the rate limiter hands back a claimed job without using an attempt, and the job runs after the pause", async () => {
     const gate = new RateGate(db(), newId(), 0);
     const ran: number[] = [];
     const jobRunner = createRunner(
@@ -173,7 +173,7 @@ describe("job lanes and rate limits", () => {
     expect((ran[0] as number) - startedAt).toBeGreaterThan(10_900);
   });
 
-  it("the gate grants no overlapping start times, even when requests exceed the maximum wait", async () => {
+  it("the rate limiter keeps start times apart, and refuses requests that would wait too long", async () => {
     const intervalMs = 2_000;
     const gate = new RateGate(db(), newId(), 1_000 / intervalMs);
     const turns: { granted: boolean; inMs: number; at: number }[] = [];
@@ -190,7 +190,7 @@ describe("job lanes and rate limits", () => {
     ).toBe(true);
   });
 
-  it("the gate does not stay closed when the server's clock is set back", async () => {
+  it("the rate limiter does not stay blocked when the server's clock is set back", async () => {
     const name = newId();
     const ahead = new Date(Date.now() + 3_600_000);
     const gates = db().collection<{ _id: string; next: Date; at: Date }>("gates");
@@ -199,7 +199,7 @@ describe("job lanes and rate limits", () => {
     expect(await gate.take()).toEqual({ granted: true, inMs: 0 });
   });
 
-  it("stopping the runner releases the jobs that are waiting at the gate", async () => {
+  it("stopping the runner hands back the jobs that are waiting for the rate limiter", async () => {
     // The gate lets one job start every 3 s. That is long enough for a slow machine, and short enough that all four
     // jobs are granted a start time.
     const gate = new RateGate(db(), newId(), 1 / 3);
@@ -220,7 +220,7 @@ describe("job lanes and rate limits", () => {
     ]);
   });
 
-  it("a retry that is marked as free does not count as an attempt", async () => {
+  it("a retry that is marked with `free: true` does not use up an attempt", async () => {
     const attempts: number[] = [];
     const jobRunner = createRunner(nothing, [], {
       run: async (job) => {

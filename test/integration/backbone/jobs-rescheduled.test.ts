@@ -34,7 +34,7 @@ it.each([
   ["fails with a retry in an hour", "reject", { retryAfter: () => 3_600_000 }],
   ["fails permanently", "reject", {}],
 ])(
-  "a job that is rescheduled twice runs once more with the newest data after its run %s",
+  "a job that is rescheduled twice while running runs once more, with the newest data, after the current run %s",
   async (_, settleMethod, options) => {
     const { end, runs } = await startFirstRun(options);
     await reschedule(2);
@@ -46,7 +46,7 @@ it.each([
   },
 );
 
-it("a replaced run gets an aborted signal, and renews its lease until it returns", async () => {
+it("rescheduling a running job aborts its signal, but the run keeps its lease until it returns", async () => {
   const { signal, end } = await startFirstRun({}, { renewMs: 20 });
   await reschedule(2);
   await waitFor(() => signal.aborted, { message: "the signal" });
@@ -59,7 +59,7 @@ it("a replaced run gets an aborted signal, and renews its lease until it returns
   await waitForEffect(2);
 });
 
-it("a replaced run that hangs delays the new job only until the run's timeout", async () => {
+it("if a job is rescheduled while its run hangs, the new run waits only until the old one times out", async () => {
   const run = async (job) => {
     if (job.data.n === 1) await reschedule(2).then(() => new Promise(() => {}));
     return settles(job);
@@ -70,7 +70,7 @@ it("a replaced run that hangs delays the new job only until the run's timeout", 
   await waitForEffect(2);
 });
 
-it("a job that replaces a dead node's job can be claimed once the lease has expired", async () => {
+it("a job that is rescheduled while a dead node holds it can be claimed once the lease has expired", async () => {
   await reschedule(1);
   await claim();
   await reschedule(2);
@@ -79,7 +79,7 @@ it("a job that replaces a dead node's job can be claimed once the lease has expi
   expect(await claim()).toMatchObject([{ data: { n: 2 }, attempts: 1, lapses: 0 }]);
 });
 
-it("releasing a claim makes the replacement job claimable, and releasing it again has no effect", async () => {
+it("a job that is rescheduled while claimed can run once the claim is released, and a second release has no effect", async () => {
   await reschedule(1);
   const [first] = await claim();
   await reschedule(2);

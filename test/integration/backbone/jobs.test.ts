@@ -70,7 +70,7 @@ it("a rescheduled job replaces the old one, and an unscheduled job does not run"
   expect((await effects().find().toArray()).map(({ n }) => n).sort()).toEqual([55, 7]);
 });
 
-it("a failed job is retried as retryAfter says, and fails permanently when it returns null", async () => {
+it("a failed job is retried after the delay that `retryAfter` returns, and fails permanently if that is null", async () => {
   const attempts: number[] = [];
   const jobRunner = runner(
     kind(
@@ -172,7 +172,7 @@ it.each([
   ["an outage", 9, new UnavailableError("MongoDB is away")],
   ["a conflict", 12, new MongoServerError({ code: 112, errmsg: "WriteConflict" })],
 ])(
-  "%s while a job's result is written causes a prompt second attempt instead of a failure",
+  "a job is retried promptly instead of failing if this occurs while its result is written: %s",
   async (_, n, error) => {
     const attempts: number[] = [];
     const jobRunner = runner(
@@ -189,7 +189,7 @@ it.each([
   },
 );
 
-it("scheduling a job while the same job finishes causes a conflict, and the retry creates a new job", async () => {
+it("scheduling a job at the moment when a job with the same key finishes creates a new job", async () => {
   const jobRunner = runner(kind(async (job) => settles(job)));
   await schedule(jobRunner, 10, new Date(Date.now() + 3_600_000));
   let tries = 0;
@@ -221,7 +221,7 @@ it("a run writes no result if another runner has taken over its lease", async ()
   expect(await jobs().countDocuments({})).toBe(1);
 });
 
-it("two runners run each job once, and a timer survives a restart and runs only when due", async () => {
+it("with two runners each job runs once, and a delayed job survives a restart and runs only when due", async () => {
   const ran: number[] = [];
   const work = kind(async (job) => {
     ran.push(job.data.n);

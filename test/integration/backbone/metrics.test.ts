@@ -56,7 +56,7 @@ describe("Prometheus metrics", () => {
     await waitFor(async () => hasBoth(await page()), { message: "both gauges" });
   });
 
-  it("exposes every declared metric, except those for failures, payments and providers, which did not occur", async () => {
+  it("every declared metric is exposed, except those for failures, payments and providers that this test does not trigger", async () => {
     const page = await waitFor(
       async () => {
         const found = await scrape();

@@ -74,7 +74,7 @@ describe("migrations", () => {
     expect(ran).toEqual(["a", "b"]);
   });
 
-  it("a migration is repeated after the last node that lacks it has stopped", async () => {
+  it("a migration runs again once the last node of an older release, which lacks it, has stopped", async () => {
     let oldest = 2;
     await start([migrationA, migrationB], () => oldest);
     await waitForSettledCount(2);
@@ -94,7 +94,7 @@ describe("migrations", () => {
     expect(await states().findOne()).toMatchObject({ version: 2, settled: 1 });
   });
 
-  it("a service runs its declared migrations, and its nodes see how many the oldest node has", async () => {
+  it("a service runs its declared migrations, and each node can tell how many migrations the oldest running node knows", async () => {
     const contract = defineConsumerContract("things", []);
     const contracts = [contract];
     const node = (nodeID: string, migrations: Migration[]) =>

@@ -52,7 +52,7 @@ describe("outbox and relay", () => {
   const things = () =>
     broker.backbone.database("tickets").collection<{ _id: string }>("things");
 
-  it("delivers a committed event to its consumer and writes a receipt", async () => {
+  it("a committed event is delivered to its consumer, and recorded as published", async () => {
     const { id } = (await broker.call("tickets.create", { n: 1 })) as { id: string };
     const effect = await world.whenSettled(
       () => effects().findOne({ _id: id }),
@@ -103,7 +103,7 @@ describe("outbox and relay", () => {
     expect(await listUnpublishedIds(broker.backbone.database("tickets"))).toHaveLength(0);
   });
 
-  it("the sweep publishes a row that the change stream has missed", async () => {
+  it("the relay's periodic scan publishes an outbox row that the change stream has missed", async () => {
     const { id } = (await broker.call("tickets.create", { n: 7 })) as { id: string };
     await world.whenSettled(() => effects().findOne({ _id: id }), "the first effect");
     await world.whenSettled(() => isPublished(id), "the receipt");
@@ -123,7 +123,7 @@ describe("outbox and relay", () => {
     expect(await effects().countDocuments({ _id: id })).toBe(1);
   });
 
-  describe("grouped transactions", () => {
+  describe("functions that are grouped into one transaction", () => {
     interface Counter {
       _id: string;
       value: number;
@@ -137,7 +137,7 @@ describe("outbox and relay", () => {
     const store = () =>
       broker.backbone.store("tickets" as never, { correlationId: "c", actorId: "a" });
 
-    it("functions of a group share transactions, run in order of arrival, and each get their own result", async () => {
+    it("grouped functions share transactions, run in order of arrival, and each get their own result", async () => {
       const sessions = new Set<unknown>();
       const runTransaction = (n: number) =>
         store().inTransaction(

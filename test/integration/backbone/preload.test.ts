@@ -40,7 +40,7 @@ const TWO_ACCOUNTS = [
   { _id: "b", n: 2 },
 ];
 
-it("preload reads the documents of all group members with one command", async () => {
+it("`preload` reads the documents for all functions of a grouped transaction with one command", async () => {
   const ids = ["a", 7, new ObjectId()];
   await db.command({ profile: 2 });
   const results = await runGroup(
@@ -82,14 +82,14 @@ it.each([
     2,
   ],
 ])(
-  "a group member reads the correct value of a preloaded document after %s",
+  "a function in a grouped transaction reads the correct value of a preloaded document after %s",
   async (_, write, n) => {
     const first = ["a", async (accounts, tx) => void (await write(accounts, tx))];
     expect(await runGroup(TWO_ACCOUNTS, [first, read("b")])).toEqual([undefined, n]);
   },
 );
 
-it("uses a preloaded document only for a plain read of exactly the announced id", async () => {
+it("a preloaded document is used only for a read by exactly that id, without other conditions or a projection", async () => {
   const results = await runGroup(
     [...TWO_ACCOUNTS, { _id: 1, n: 3 }, { _id: "c", n: 4 }],
     [

@@ -49,7 +49,7 @@ describe("publishing with confirms", () => {
     return newPublisher;
   };
 
-  it("reports only the messages that a full queue nacks as refused, and sends the others once", async () => {
+  it("only the messages that a full queue rejects are reported as refused, and the others are sent once", async () => {
     await channel.assertQueue("full.q", {
       arguments: { "x-max-length": 1, "x-overflow": "reject-publish" },
     });
@@ -185,7 +185,7 @@ describe("publishing with confirms", () => {
     await expect(waiting).rejects.toThrow("stopped");
   });
 
-  it("a queue with different arguments fails the start with its name, the difference and a remedy, and is kept", async () => {
+  it("the start fails if a queue exists with different arguments, and the error names the queue, the difference and a fix", async () => {
     const topology = buildTopology(
       createRegistry([producerContract, defineConsumerContract("search")]),
     );

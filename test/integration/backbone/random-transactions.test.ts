@@ -137,7 +137,7 @@ async function runProgram({ way, blocks }, owner) {
   return { ...last, outcome: "committed" };
 }
 
-it("a random program that misuses tx commits exactly its effects, or nothing and throws a clear error", async () => {
+it("a random program that misuses the transaction API either commits all its writes, or none and throws a clear error", async () => {
   const outcomes = new Set();
   const check = async (programs) => {
     await Promise.all([

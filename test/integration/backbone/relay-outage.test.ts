@@ -35,7 +35,7 @@ describe("relay during a RabbitMQ outage", () => {
     await waitFor(isAllPublished, { message: "120 marks" });
   });
 
-  it("the relay gives up a silent channel at the confirm deadline, and publishes all events once traffic flows", async () => {
+  it("the relay abandons a channel whose confirms time out, and publishes all events once the connection works again", async () => {
     const warn = jest.spyOn(lab.broker.getLocalService("relay").logger, "warn");
     proxy.swallow();
     const ids = await many(10, lab.create);

@@ -15,7 +15,7 @@ import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
 const { lab, isHolder, published } = await setUpRelay();
 
-describe("relay change stream and sweep", () => {
+describe("the relay's change stream and periodic outbox scan", () => {
   const publishedCount = async (): Promise<number> =>
     (await lab.relay.status()).tenure?.published ?? Number.NaN;
 
@@ -67,7 +67,7 @@ describe("relay change stream and sweep", () => {
     });
   });
 
-  it("publishes through the sweep while the change stream keeps failing", async () => {
+  it("the periodic scan publishes events while the change stream keeps failing", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const failing = {
       ...CHANGE_STREAM_COMMANDS,
@@ -90,7 +90,7 @@ describe("relay change stream and sweep", () => {
     });
   });
 
-  it("publishes through the change stream while the sweep keeps failing", async () => {
+  it("the change stream publishes events while the periodic scan keeps failing", async () => {
     await waitFor(isHolder, { message: "the lease" });
     await waitFor(isStreaming, { message: "the stream" });
     const namespace = `${lab.world.env.DB_PREFIX}_tickets.outbox`;
@@ -109,7 +109,7 @@ describe("relay change stream and sweep", () => {
     });
   });
 
-  it("keeps serving other databases while one rejects receipts, and catches up when it recovers", async () => {
+  it("the relay keeps serving other databases while it can't record published events in one, and catches up later", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const first = await lab.create(0);
     const templateRow = (await lab.outbox().findOne({ _id: first })) as OutboxRow;
@@ -200,7 +200,7 @@ describe("relay change stream and sweep", () => {
     expect(await lab.effects(ids)).toBe(2);
   });
 
-  it("stopping an idle relay keeps its latest resume token instead of reverting to the last event's", async () => {
+  it("an idle relay that stops saves its latest resume token, not the older token of the last event", async () => {
     const tokens = new Set<string>();
     const recordToken = async (): Promise<string> => {
       const { token } = (await leases().findOne({})) ?? {};

@@ -27,7 +27,7 @@ describe("relay lease and unsendable rows", () => {
       leaseMs: LEASE_MS,
     });
 
-  it("loses and duplicates no effects when the relay restarts repeatedly during writes", async () => {
+  it("every event takes effect exactly once, although the relay restarts repeatedly during writes", async () => {
     const writing = many(200, async (n) => {
       await delay(n * 5);
       return lab.create(n);
@@ -44,7 +44,7 @@ describe("relay lease and unsendable rows", () => {
     await waitFor(() => published(ids), { message: "200 marks" });
   });
 
-  it("takes over within two lease periods from a holder that has stopped renewing", async () => {
+  it("a relay takes over within two lease periods when the lease holder stops renewing", async () => {
     const takeover = async (n: number): Promise<number> => {
       await lab.relay.stop();
       const silent = createLease("a process that was killed");
@@ -65,7 +65,7 @@ describe("relay lease and unsendable rows", () => {
     );
   });
 
-  it("a former lease holder can't renew, save a resume token, or clear a newer request to publish a row", async () => {
+  it("a relay that has lost the lease can't renew it, save a resume token, or cancel a newer request to publish an event", async () => {
     await lab.relay.stop();
     const sleeper = createLease("sleeper");
     await waitFor(() => sleeper.acquire(), { message: "the lease" });
@@ -142,7 +142,7 @@ describe("relay lease and unsendable rows", () => {
     await waitFor(() => published(ids), { message: "all events published" });
   });
 
-  it("writes a receipt that became due while the lease was expired, even if no other row follows", async () => {
+  it("an event that was confirmed just before the lease briefly expired is still recorded as published", async () => {
     // Restarts the relay, so that the lease expires between two sweeps. A sweep would notice the expiry.
     await lab.relay.stop();
     lab.relay.start();
@@ -160,7 +160,7 @@ describe("relay lease and unsendable rows", () => {
     await waitFor(async () => (await lab.effects([id])) === 1, { message: "the effect" });
   });
 
-  it("reacquires an expired lease without waiting for the response to its release", async () => {
+  it("the relay regains an expired lease without waiting for MongoDB to confirm the old lease's release", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const { release } = Lease.prototype;
     const [asked, answered] = [Promise.withResolvers(), Promise.withResolvers()];
@@ -178,7 +178,7 @@ describe("relay lease and unsendable rows", () => {
     }
   });
 
-  it("marks rows that no queue is bound for as unroutable, and sends them when a binding appears", async () => {
+  it("events that no queue is bound for are marked as unroutable, and are sent when a binding appears", async () => {
     await waitFor(isHolder, { message: "the lease" });
     await lab.channel.unbindQueue("search.q", "app.events", "ticket.created");
     const ids = await many(5, lab.create);

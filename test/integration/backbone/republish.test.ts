@@ -160,7 +160,7 @@ describe("republishing", () => {
     },
   );
 
-  it("uses the current time if `to` is omitted, and returns that time", async () => {
+  it("the time range ends now if `to` is omitted, and the response states that end time", async () => {
     const id = await create(21);
     await waitFor(() => published([id]), { message: "the mark" });
     const requestedAt = Date.now();

@@ -100,7 +100,7 @@ const listPendingWork = () =>
     (error) => error.busy,
   );
 
-describe("settled()", () => {
+describe("settled(), which waits until all background work is done", () => {
   it("times out and names an outbox with an unpublished row, even if the row predates the first call", async () => {
     await relaying.stop();
     await create(1);
@@ -112,7 +112,7 @@ describe("settled()", () => {
     expect(await effects(1)).toBe(1);
   });
 
-  it("waits until each event has passed the outbox, the queue, a lingering handler and its job", async () => {
+  it("waits until each event has been published, consumed and handled, and the job that it scheduled has run", async () => {
     for (let n = 100; n < 130; n++) {
       await create(n);
       await settled(brokers);
@@ -140,7 +140,7 @@ describe("settled()", () => {
     expect([await effects(4), failuresLeft.get(4)]).toEqual([1, -1]);
   });
 
-  it("still waits for a retry after handling a retry that an earlier process had sent", async () => {
+  it("still waits for this process's retry after handling a retry left over from an earlier process", async () => {
     await sendToQueue(envelope(9), { "x-attempt": 1 });
     await settled(brokers);
     failuresLeft.set(10, 1);
@@ -180,7 +180,7 @@ describe("settled()", () => {
   });
 });
 
-it("world.settled() also waits for registered external systems and for the work that they cause", async () => {
+it("`world.settled()` also waits for registered external systems, and for the work that they cause", async () => {
   let isSending = true;
   world.outsiders.set("a provider", () => isSending);
   const effectsWhenSettled = world.settled().then(() => effects(7));

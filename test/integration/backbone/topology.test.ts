@@ -48,7 +48,7 @@ describe("RabbitMQ topology", () => {
     );
   });
 
-  it("parks a dead letter that reaches the delivery limit, instead of dropping it", async () => {
+  it("a dead letter that reaches RabbitMQ's delivery limit is moved to a parking queue instead of being dropped", async () => {
     expect(await assertTopology(bare, topology)).toEqual(["ai.dlq"]);
     channel.publish("", "community.dlq", Buffer.from("again and again"), {
       persistent: true,
@@ -66,7 +66,7 @@ describe("RabbitMQ topology", () => {
     await channel.cancel(consumerTag);
   });
 
-  it("the runbook's unpark script returns a parked message to its dead-letter queue", async () => {
+  it("the runbook's script moves a message from the parking queue back to its dead-letter queue", async () => {
     const page = readFileSync(join(ROOT, "docs/operators/operations.md"), "utf8");
     const [, script] = /unpark\.cjs.*?```js\n(.*?)```/s.exec(page);
     await promisify(execFile)(process.execPath, ["--input-type=commonjs", "-e", script], {
@@ -94,7 +94,7 @@ describe("RabbitMQ topology", () => {
     );
   });
 
-  it("the bindings script lists obsolete bindings, removes them only with --remove, and keeps foreign ones", async () => {
+  it("the bindings script lists obsolete bindings, removes them only with `--remove`, and keeps other applications' bindings", async () => {
     await assertTopology(bare, topology);
     const removedQueues = buildQueueSpecs("gone").map(
       ({ name, arguments: args }) => [name, { durable: true, arguments: args }] as const,

@@ -33,7 +33,7 @@ beforeEach(async () => {
 });
 
 describe("parallel and unawaited operations", () => {
-  it("each operation takes effect once, even if a branch outlives an attempt that hit a conflict", async () => {
+  it("each operation takes effect once, even if a parallel branch is still running when a conflict restarts the transaction", async () => {
     const second = Promise.withResolvers();
     const branches = [];
     await inTransaction(async (tx) => {
@@ -47,7 +47,7 @@ describe("parallel and unawaited operations", () => {
     await expect(branches[0]).rejects.toBeInstanceOf(TransactionEndedError);
   });
 
-  it("writes are committed if only their await is missing", async () => {
+  it("a write is committed even if the function forgets to await it", async () => {
     await inTransaction(async (tx) => {
       for (const line of LINES) take(tx, line);
     });
@@ -173,7 +173,7 @@ describe("errors that the function catches", () => {
     expect([runs, await loadTakenCounts()]).toEqual([2, [0, 0, 0]]);
   });
 
-  it("the function may throw its own error instead, but a write conflict is still retried", async () => {
+  it("a function may replace a caught error with its own, but a write conflict still causes a retry", async () => {
     const refuse = () => Promise.reject(new Error("It is taken."));
     await expect(
       inTransaction((tx) =>
@@ -305,7 +305,7 @@ describe("failed commits", () => {
     ]);
   });
 
-  it("an uncertain commit throws CommitUnknownError, and no member of the group runs again", async () => {
+  it("a commit with an unknown outcome throws CommitUnknownError, and none of the grouped functions runs again", async () => {
     const failure = { writeConcernError: { code: 100, errmsg: "Not enough nodes" } };
     const errors = await withFailingCommit("alwaysOn", failure, () =>
       Promise.all(LINES.map(() => place({ group: "one" }).catch((error) => error))),

@@ -26,7 +26,7 @@ const { peer, broker } = await setUp(async (defer) => {
   };
 });
 
-it("confirming a payment returns the Stripe keys and the building's account, even if Stripe first returns 500", async () => {
+it("confirming a payment returns the Stripe keys and the building's Stripe account, even if Stripe first responds 500", async () => {
   const [db, now] = [broker.backbone.database("billing"), new Date()];
   const [id, payerId, buildingId] = [newId(), newId(), newId()];
   const subject = { type: "invoice" as const, id: newId() };

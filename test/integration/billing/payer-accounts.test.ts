@@ -366,7 +366,7 @@ describe("bank statement matching", () => {
     return cost;
   }
 
-  it("ten times as many entries take at most twelve times as many commands and documents", async () => {
+  it("matching ten times as many bank entries needs at most twelve times as many database commands and documents", async () => {
     const [few, many] = [
       await measureMatchingCost(100),
       await measureMatchingCost(1_000),

@@ -78,7 +78,7 @@ describe("ledger entries", () => {
     );
   });
 
-  it("an entry moves to the next open day if its period is closed during its transaction", async () => {
+  it("an entry is dated on the first day after the closed period if the period is closed during its transaction", async () => {
     const buildingId = await newBuilding();
     let closing: Promise<unknown> | undefined;
     await transact(async (tx) => {
@@ -92,7 +92,7 @@ describe("ledger entries", () => {
     expect(await postings.find({ buildingId }).toArray()).toMatchObject([late, late]);
   });
 
-  it("an earlier release's entry is given its day only once, and the daily balances stay correct", async () => {
+  it("an undated entry from an earlier release gets its booking date only once, and the daily balances stay correct", async () => {
     const buildingId = await newBuilding();
     await transact((tx) =>
       postEntry(tx, buildEntry(buildingId, { movedOn: "2026-03-31" })),

@@ -52,7 +52,7 @@ const { peer, stripe } = await setUp(async (defer) => {
 });
 
 describe("Stripe adapter", () => {
-  it("creates one payment per idempotency key, even if the first response is lost, and stores its subject", async () => {
+  it("creates one payment per idempotency key, even if the first response is lost, and records what the payment is for", async () => {
     peer.fates.push("cut");
     const [first, second] = [
       await stripe.start(buildPaymentRequest()),
@@ -143,7 +143,7 @@ describe("Stripe adapter", () => {
     await expect(wrong.read("pi_1")).rejects.toMatchObject({ code: "UNAVAILABLE" });
   });
 
-  it("accepts a webhook signed with either secret, and rejects altered, old and unsigned ones", () => {
+  it("accepts a webhook signed with either of two configured secrets, and rejects altered, old and unsigned ones", () => {
     const now = new Date("2027-01-01T12:00:00Z");
     const intent = {
       object: "payment_intent",

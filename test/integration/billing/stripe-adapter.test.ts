@@ -85,7 +85,7 @@ describe("a 500 response that Stripe replays for the same idempotency key", () =
   });
 });
 
-it("offers SEPA direct debit only if the payment may take days", async () => {
+it("offers SEPA direct debit only for payments that are allowed to take several days", async () => {
   const [held, open] = [await start(), await start({ canWait: true })];
   expect(peer.intents.get(held.ref)?.excluded).toContain("sepa_debit");
   expect(peer.intents.get(open.ref)?.excluded).toEqual([]);

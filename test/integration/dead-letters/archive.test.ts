@@ -85,7 +85,7 @@ describe("events that fail permanently", () => {
     expect(details.legal).toEqual(["edit", "replay", "discard"]);
   });
 
-  it("archives an event as delivery_limit only if it hit the limit of the consumer's own queue", async () => {
+  it("an event gets the reason `delivery_limit` only if it exceeded the delivery limit of the consumer's own queue", async () => {
     const body = envelope({ size: 4 });
     // This queue has a delivery limit of 1, so RabbitMQ quickly writes the same `x-death` header that `lab.q` would
     // produce after 20 deliveries.
@@ -124,7 +124,7 @@ describe("events that fail permanently", () => {
     await channel.close();
   });
 
-  it("archives an event that crashes every consumer as delivery_limit", async () => {
+  it("an event that crashes its consumer on every delivery is archived with the reason `delivery_limit`", async () => {
     const body = envelope({ size: 6 });
     const { connection } = lab.broker.backbone;
     let losses = 0;
@@ -148,7 +148,7 @@ describe("events that fail permanently", () => {
 });
 
 describe("duplicate dead letters", () => {
-  it("a redelivered dead letter changes nothing, as after a crash between the write and the ack", async () => {
+  it("a dead letter that is redelivered after it was stored, as after a crash, changes nothing", async () => {
     const { id } = await lab.dead();
     const before = await lab.letter(id);
     const duplicateCount = lab.archiver.counts.known as number;

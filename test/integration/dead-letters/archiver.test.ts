@@ -174,7 +174,7 @@ describe("archiving during the erasure of a person", () => {
 });
 
 describe("dead letters that MongoDB rejects", () => {
-  it("stores the dead letter without its properties, and notes that in its message", async () => {
+  it("the dead letter is stored without its AMQP properties, and its error message says so", async () => {
     const body = envelope({ size: 12 });
     // Code 2 (BadValue) blames the data, so it is not treated as an outage.
     const failing = {

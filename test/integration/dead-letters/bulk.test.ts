@@ -109,7 +109,7 @@ describe("bulk replay", () => {
     expect(await lab.letter(late.id)).toMatchObject({ status: "open" });
   });
 
-  it("a step that runs again after a crash does not replay its dead letters a second time", async () => {
+  it("a batch that runs again after a crash does not replay its dead letters a second time", async () => {
     const { id: letter, eventId } = await lab.dead({ size: 1 }, "CRASHED");
     const { id } = await start("Replay", { ids: [letter] });
     await ended(id);
@@ -160,7 +160,7 @@ describe("bulk replay", () => {
     }
   });
 
-  it("skips a dead letter that was replayed by someone else after the selection and has failed again", async () => {
+  it("skips a selected dead letter that someone else has replayed in the meantime, even if that replay failed", async () => {
     const { id } = await lab.dead({ size: 1 }, "STALE");
     await lab.db
       .collection("dead_letters")
@@ -180,7 +180,7 @@ describe("bulk replay", () => {
     expect(await stepsOf(id)).toEqual(["archived"]);
   });
 
-  it("concurrent runs of one step replay each dead letter once, and all report it as done", async () => {
+  it("concurrent runs of the same batch replay each dead letter once, and all report the batch as done", async () => {
     const letters = await Promise.all(
       Array.from({ length: 10 }, () => lab.dead({ size: 1 }, "BESIDE")),
     );

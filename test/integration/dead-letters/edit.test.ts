@@ -77,7 +77,7 @@ describe("editing a dead letter", () => {
 });
 
 describe("discarding and restoring a dead letter", () => {
-  it("a discard records its reason and actor, and blocks a replay until the restore", async () => {
+  it("a discard records its reason and operator, and the dead letter can't be replayed until it is restored", async () => {
     const { id } = await lab.dead();
     expect(
       await lab.ask("ops.discardDeadLetter", { id, reason: "test data" }, "dan"),

@@ -133,7 +133,7 @@ describe("replaying a dead letter", () => {
     expect(await lab.effects(eventId)).toBe(1);
   });
 
-  it("a redelivered copy of a discarded event is dropped, but a replay after a restore takes effect", async () => {
+  it("a redelivered copy of a discarded event is dropped, but the event can be replayed once its dead letter is restored", async () => {
     const { id, eventId } = await lab.dead();
     const [letter] = (await lab.letters()).filter(({ _id }) => _id === id);
     await lab.ask("ops.discardDeadLetter", { id, reason: "Refunded." }, "dan");
@@ -149,7 +149,7 @@ describe("replaying a dead letter", () => {
     expect(await lab.effects(eventId)).toBe(1);
   });
 
-  it("a replay with newEventId takes effect only under the new id", async () => {
+  it("a replay with the option `newEventId` is handled only under the new event id", async () => {
     const { id, eventId } = await lab.dead();
     const { replayedAs } = await replay(lab, id, { newEventId: true });
     expect(replayedAs).toHaveLength(1);

@@ -162,7 +162,7 @@ describe("dead letters over REST", () => {
     ]);
   });
 
-  it("discards and restores a dead letter, and a forbidden step returns 409 with the allowed steps", async () => {
+  it("a dead letter can be discarded and restored, and an action that its status forbids gets 409 with the allowed actions", async () => {
     const { id } = await lab.dead();
     const path = `/ops/dead-letters/${id}`;
     expect(await send("POST", `${path}/discard`, { reason: "a test" })).toMatchObject({

@@ -54,7 +54,7 @@ const waitForStatus = (id: string, status: string) =>
   waitForOperation(id, status, (operation) => operation.status === status);
 
 describe("staged bulk replay", () => {
-  it("sends only the canary first, pauses when it fails, and replays the rest after a resume", async () => {
+  it("a trial dead letter is replayed first; if it fails, the rest wait until the operator resumes", async () => {
     await insertDeadLetters(lab, 250, "CANARY", { size: "x" });
     await insertDeadLetters(lab, 30, "CANARY", { size: 1 });
     lab.fail.code = "STILL_BROKEN";

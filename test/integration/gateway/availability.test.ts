@@ -239,7 +239,7 @@ describe("running behind a proxy", () => {
   });
 });
 
-describe("shutdown with a drain notice", () => {
+describe("shutdown with a drain period", () => {
   it("keeps serving requests while /health/ready returns 503, then closes the port", async () => {
     const noticeMs = 1_500;
     const broker = await world.startBroker({

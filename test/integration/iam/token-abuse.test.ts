@@ -19,7 +19,7 @@ import {
 const { clock, world, rest, admin, ann, bob, good, whoIs } = await setUpTokens();
 
 describe("access tokens", () => {
-  it("accepts a flawless token from the forging helper, so each forgery fails only by its own flaw", async () => {
+  it("a valid token from the test's token forger is accepted, so each forged token is rejected only for its intended flaw", async () => {
     const { key, header, claims } = good;
     expect((await whoIs(signed(key, header, claims))).body.id).toBe(ann.id);
   });
@@ -77,7 +77,7 @@ describe("refresh tokens", () => {
     expect(answers[0]?.body.refreshToken).not.toBe(refreshToken);
   });
 
-  it("reuse after the grace period ends that session and its access tokens, but no other session", async () => {
+  it("reusing a refresh token after the grace period ends its session and access tokens, but no other session", async () => {
     const [stolen, otherSession] = [await loginAnn(), await loginAnn()];
     const { body: next } = await refresh(stolen.refreshToken);
     await clock.setAhead(11_000);

@@ -84,7 +84,7 @@ const findLastResponse = async () => {
 };
 
 describe("repeated calls with an idempotency key", () => {
-  it("a repeat between the commit and the response gets IDEMPOTENCY_KEY_IN_USE on any node", async () => {
+  it("a repeat that arrives after the first call's commit but before its response gets IDEMPOTENCY_KEY_IN_USE on any node", async () => {
     const end = Promise.withResolvers();
     programs.set("early", (write) => write().then(() => end.promise));
     const first = place(firstNode, "early");
@@ -116,7 +116,7 @@ describe("repeated calls with an idempotency key", () => {
     ["would succeed", () => "second"],
     ["fails because of it", () => Promise.reject(new Error("Sold out."))],
   ])(
-    "a call that is overtaken by its duplicate commits nothing, even if it %s",
+    "a call commits nothing if its duplicate has committed first, even if the call %s",
     async (sku, end) => {
       const overtaken = async () => {
         programs.delete(sku);
@@ -158,7 +158,7 @@ describe("repeated calls with an idempotency key", () => {
     },
   );
 
-  it("a repeat resumes after the steps that have their own idempotency keys", async () => {
+  it("a repeat skips the completed steps that have their own idempotency keys", async () => {
     let tries = 0;
     programs.set("steps", async (_, ctx) => {
       await ctx.call("orders.add", ctx.params, { meta: { idempotencyKey: "steps/1" } });
@@ -204,7 +204,7 @@ describe("repeated calls with an idempotency key", () => {
     });
   });
 
-  it('a user\'s repeat does not run again if release 1.0.0 stored the response under the actor "system"', async () => {
+  it('a repeated call is recognised even if release 1.0.0 stored its response under the actor "system"', async () => {
     await place(firstNode, "old");
     await answers.updateOne(await findLastResponse(), { $unset: { state: 1 } });
     expect([
@@ -240,7 +240,7 @@ describe("user and aggregate ids", () => {
     ).toEqual(["system", `${a}`, `${b}`, "0", "s", "7"]);
   });
 
-  it("a user whose id is in an unknown field never gets another user's response or actor id", async () => {
+  it("a user whose id is in an unrecognised meta field never gets another user's stored response or actor id", async () => {
     const [ann, bob] = ["ann", "bob"].map((login) => ({ user: { login } }));
     const annsResponse = await place(firstNode, "login", ann);
     expect([
@@ -260,7 +260,7 @@ describe("user and aggregate ids", () => {
   });
 });
 
-it("a job whose run returns no function is finished after one run", async () => {
+it("a job whose `run` returns no follow-up function is finished after one run", async () => {
   const jobs = kinds.map(({ kind }) => ({ kind, key: "1", data: {} }));
   await firstNode
     .getLocalService("orders")

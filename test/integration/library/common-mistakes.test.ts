@@ -145,10 +145,10 @@ it("the driver's other collection methods also run in the transaction, with thei
   expect(await all("shop", "tags")).toEqual([]);
 });
 
-describe("loosely typed jobs", () => {
+describe("loosely typed job options", () => {
   const dueAt = new Date("2200-01-01T10:00:00Z");
 
-  it("dueAt may be a string or a number, and the key is optional", async () => {
+  it("a job's `dueAt` may be a string or a number, and its `key` is optional", async () => {
     await schedule(
       { kind: "add", dueAt: dueAt.toISOString() },
       { kind: "add", dueAt: dueAt.getTime() },
@@ -181,7 +181,7 @@ describe("loosely typed jobs", () => {
     expect([await waitForCount("old"), await waitForCount("new")]).toEqual([2, 2]);
   });
 
-  it("jobs finish even if retryAfter is async or returns NaN, and a misspelled job type causes a warning", async () => {
+  it("jobs finish even if `retryAfter` is async or returns NaN", async () => {
     const warnings = await collectWarnings(async () => {
       await schedule({ kind: "async" }, { kind: "nan" }, { kind: "ad" });
       expect([await waitForCount("async"), await waitForCount("nan")]).toEqual([1, 1]);
@@ -190,7 +190,7 @@ describe("loosely typed jobs", () => {
   });
 });
 
-it("a misspelled handler option causes a warning, and an async `when` is rejected", async () => {
+it("a misspelled handler option causes a warning, and an async `when` condition is rejected", async () => {
   const declare = async (options) =>
     create().createService({
       name: "other",

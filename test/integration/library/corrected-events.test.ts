@@ -82,7 +82,7 @@ it.each([
   ["a handler has refused", { payload: { payer: "Ilka" } }],
   ["was no valid event", { payload: { cents: 1 }, timestamp: "soon" }],
 ])(
-  "after discarding an event that %s, a copy is dropped and audited, and a corrected body is handled",
+  "after an operator discards an event that %s, an identical copy is dropped, but a corrected version is handled",
   async (_, firstFields) => {
     const { send, step, discard, booked } = await createDeadLetter(
       "partner.paid",
@@ -96,7 +96,7 @@ it.each([
   },
 );
 
-it("a copy with only a new timestamp is dropped, even after an edit in this release or in 1.4.0", async () => {
+it("a resent copy of a discarded event is dropped if only its timestamp differs, even if the dead letter was edited", async () => {
   const firstFields = {
     payload: { payer: "Ilka" },
     timestamp: "2020-01-01T10:00:00+01:00",
@@ -130,7 +130,7 @@ it("resending an event with a valid instead of an invalid timestamp counts as a 
   expect(await booked()).toEqual([100]);
 });
 
-it("a corrected body that also fails reopens the dead letter, and copies of the first body are dropped", async () => {
+it("a corrected event that also fails reopens the dead letter, and copies of the original event are dropped", async () => {
   const { send, step, discard } = await createDeadLetter("partner.paid", {
     payload: { try: 1 },
   });
@@ -141,7 +141,7 @@ it("a corrected body that also fails reopens the dead letter, and copies of the 
   await send({ payload: { try: 1 } }, "dropped");
 });
 
-it("a correction gets its own retries, while a copy of an open dead letter gets none", async () => {
+it("a corrected event gets a fresh set of retries, while an unchanged copy of an open dead letter gets none", async () => {
   const { send, step, discard, booked } = await createDeadLetter("partner.refunded", {
     payload: {},
   });
@@ -161,7 +161,7 @@ it("a correction gets its own retries, while a copy of an open dead letter gets 
   expect(await booked()).toEqual([300]);
 });
 
-it("an erasure removes the hashes of earlier bodies, and a copy then reopens the dead letter unhandled", async () => {
+it("after a person's erasure, a copy of the event from before an edit reopens the discarded dead letter and is not handled", async () => {
   const firstFields = { payload: { payer: "ilka", phone: "0171" } };
   const { id, send, step, discard } = await createDeadLetter("partner.paid", firstFields);
   await step("edit", { payload: { payer: "ilka" } });
@@ -181,7 +181,7 @@ it("an erasure removes the hashes of earlier bodies, and a copy then reopens the
   expect(await step("show")).toMatchObject({ code: "DEAD_LETTER_CLOSED" });
 });
 
-it("a copy of an edited event's original is dropped, but reopens the dead letter if no hash was stored", async () => {
+it("a copy of an event from before an edit is dropped if its hash was stored, and otherwise reopens the dead letter", async () => {
   const firstFields = { payload: { payer: "Ilka" } };
   const { id, send, step, discard } = await createDeadLetter("partner.paid", firstFields);
   await step("edit", { payload: { payer: "Ilka Brandt" } });
@@ -198,7 +198,7 @@ it("a copy of an edited event's original is dropped, but reopens the dead letter
   });
 });
 
-it("after onDeadLetter has run, a corrected body reopens the dead letter and is handled only by a replay", async () => {
+it("once the `onDeadLetter` hook has run, a corrected event is not handled until an operator replays it", async () => {
   const { send, step, discard, booked } = await createDeadLetter("partner.ordered", {
     payload: {},
   });

@@ -16,7 +16,7 @@ import { deferPerTest } from "../../support/fixtures/set-up.ts";
 const defer = deferPerTest();
 
 it.each([[[]], [["ada@example.com"]]])(
-  "a value that is added while responses are being blanked is erased by the next pass: %j",
+  "a personal value that is queued for erasure while stored responses are being erased is handled in the next pass: %j",
   async (earlier) => {
     const mixins = [outboxMixin(), idempotencyMixin()];
     const schema = { name: "shop", mixins, actions: { show: () => "ada@example.org" } };

@@ -119,7 +119,7 @@ async function runReplCommand(line, options = {}) {
 }
 
 describe("permanently failed jobs", () => {
-  it("a failed job is stored with its error and location, and an operator can retry it with its original data", async () => {
+  it("a failed job is stored with its error and code location, and an operator can retry it with its original data", async () => {
     const job = await failJobPermanently("charge", "kim");
     expect(job).toMatchObject({
       key: "kim",
@@ -144,7 +144,7 @@ describe("permanently failed jobs", () => {
     ]);
   });
 
-  it("a failed job frees its key, can't be retried over a newer job, and loses its data when discarded", async () => {
+  it("a failed job's key can be reused, and the failed job can't be retried while a newer job has that key", async () => {
     const { id } = await failJobPermanently("charge", "lee");
     await transact("cards", (tx) =>
       tx.schedule({ kind: "charge", key: "lee", dueAt: Date.now() + 3_600_000 }),
@@ -180,7 +180,7 @@ describe("permanently failed jobs", () => {
     expect(await failJobPermanently("unkept", "unkept")).toBeUndefined();
   });
 
-  it("erasing a person blanks their failed jobs, including those that fail afterwards", async () => {
+  it("erasing a person removes their data from failed jobs, including jobs that fail afterwards", async () => {
     const userId = newId();
     const before = await failJobPermanently("charge", "ann", { to: [{ userId }] });
     await transact("orders", (tx) => tx.publish("user.deleted", { userId }));
@@ -197,7 +197,7 @@ describe("permanently failed jobs", () => {
   });
 });
 
-it("a dead letter records its code location, is compensated only once, and is then handled only by a replay", async () => {
+it("a dead letter is compensated only once, and its event is then handled only if an operator replays it", async () => {
   const warn = jest.spyOn(broker.getLocalService("cards").logger, "warn");
   broken.add("max");
   hookFailures = 1;
@@ -227,7 +227,7 @@ it("a dead letter records its code location, is compensated only once, and is th
   expect(await effects("took max")).toHaveLength(1);
 });
 
-it("a discard takes effect immediately on a node that has just found no dead letters", async () => {
+it("discarding a dead letter takes effect immediately, even on a node that has cached that there are none", async () => {
   const { backbone } = broker;
   const db = backbone.database("orders");
   const otherNodes = ground.client.db(db.databaseName);
@@ -355,7 +355,7 @@ describe("applications whose own names collide with the library's", () => {
     expect(await db.collection("failed_jobs").indexExists("closedAt_1")).toBe(false);
   });
 
-  it("the application's own failedJobs actions override the library's and stay publishable", async () => {
+  it("an application's own `failedJobs` actions override the library's, and can still be exposed through a gateway", async () => {
     expect(await blog.call("sms.failedJobs.list")).toBe("own");
     expect(await blog.call("sms.failedJobs.retry")).toBe("again");
     const { actions } = blog.getLocalService("sms").schema;

@@ -179,7 +179,7 @@ it("an event waits for an unavailable service without using attempts or blocking
   expect(counts("shipping").pauses).toBe(0);
 });
 
-describe("failures in an ordered service", () => {
+describe("failures in a service that handles events in order", () => {
   it("later events of the aggregate wait until the failed event succeeds", async () => {
     hooksByName.set("a 2", async () => {
       if (counts("stock").retried < 2) throw new Error("Not yet.");
@@ -211,7 +211,7 @@ describe("failures in an ordered service", () => {
   });
 });
 
-it("a node that can't write to MongoDB hands its ordered events to another node, and resumes later", async () => {
+it("a node that can't write to MongoDB lets another node handle the events, and resumes later", async () => {
   const start = () =>
     ground.start([consumer("ledger", { "sum.booked": handle })], {
       ordered: ["ledger"],

@@ -37,7 +37,7 @@ const effect = (service, n) =>
   });
 
 describe("service databases", () => {
-  it("the relay reads a service's outbox from the database that the service's own node has named", async () => {
+  it("the relay reads each service's outbox from the database that the service has registered", async () => {
     await place(1);
     expect(await effect("shipping", 1)).toMatchObject({ n: 1 });
   });
@@ -68,7 +68,7 @@ describe("service databases", () => {
 });
 
 describe("deleted exchanges and queues", () => {
-  it("the queue of a stopped service is declared again, until the service is retired", async () => {
+  it("a stopped service's deleted queue is recreated, unless the service has been retired", async () => {
     const mail = await ground.start([consumer("mail")], { relay: false });
     const retire = () => relay.call("relay.retire", { service: "mail" });
     await expect(retire()).rejects.toThrow("still runs mail");
@@ -107,13 +107,13 @@ describe("a second installation on the same vhost", () => {
       ).rejects.toThrow(ownershipError);
   });
 
-  it("a node with another queuePrefix can't join the first installation's record", async () => {
+  it("a node fails to start if its `queuePrefix` differs from that of the installation whose database it uses", async () => {
     await expect(ground.start([], { queuePrefix: "trial." })).rejects.toThrow(
       "runs with the exchange app.events",
     );
   });
 
-  it("a restored copy neither publishes to the original's queues nor reads its outboxes", async () => {
+  it("a restored copy of the databases neither publishes to the original installation's queues nor reads its outboxes", async () => {
     for (const coll of ["services", "service_releases", "installation_identity"])
       await db("relay")
         .collection(coll)
@@ -132,7 +132,7 @@ describe("a second installation on the same vhost", () => {
     });
   });
 
-  it("queues change owner only with takeOverQueues, and an in-place restore keeps them", async () => {
+  it("another installation gets the queues only with `takeOverQueues`, while an in-place restore keeps its own queues", async () => {
     await Promise.all([relay, shop, shipping].map((node) => node.stop()));
     await db("relay").dropDatabase();
     await (await ground.start([consumer("shipping")])).stop();
@@ -175,7 +175,7 @@ describe("collisions with an application's own collections", () => {
     expect(await db("club").collection("inbox").indexes()).toHaveLength(1);
   });
 
-  it("the TTL index that 1.0.0 put on an application's collection is limited to the library's rows", async () => {
+  it("a TTL index that release 1.0.0 put on an application's collection is changed to expire only the library's documents", async () => {
     const inbox = db("earlier").collection("inbox");
     await db("earlier").createCollection("dead_letter_audit");
     await inbox.createIndex({ at: 1 }, { expireAfterSeconds: 86_400 });

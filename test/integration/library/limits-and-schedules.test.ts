@@ -68,7 +68,7 @@ describe("job rate limits (perSecond)", () => {
     },
   );
 
-  it("throttle() pauses the job type on all nodes, and a lane that would bypass the limit is rejected", async () => {
+  it("`throttle()` pauses a job type on all nodes", async () => {
     const { ground, startNodes, schedule } = await setUpOffice();
     let runs = 0;
     const run = (_, { throttle }) => throttle(600_000, runs++);
@@ -88,7 +88,7 @@ describe("job rate limits (perSecond)", () => {
     );
   });
 
-  it("throttle() also holds back jobs that were already granted a start time", async () => {
+  it("`throttle()` also delays jobs that the rate limiter had already given a start time", async () => {
     const { ground, startNodes, schedule } = await setUpOffice();
     let runs = 0;
     const run = async (_, { throttle }) => {
@@ -121,7 +121,7 @@ describe("scheduled jobs (repeat)", () => {
     run: ({ data }) => void runs.push(data.dueAt.toISOString()),
   });
 
-  it("a schedule runs once per due time on three nodes, and once in total for missed times", async () => {
+  it("a repeating job runs once per due time across three nodes, and missed due times are made up with a single run", async () => {
     const {
       startNodes,
       moveTo: setClockAndSettle,
@@ -204,7 +204,7 @@ describe("scheduled jobs (repeat)", () => {
     );
   });
 
-  it("the health check reports jobs_failing after 50 failures across runs, until a run succeeds", async () => {
+  it("the health check reports `jobs_failing` after 50 failed attempts of a repeating job, until a run succeeds", async () => {
     const withRelay = { relay: true, relayOptions: { leaseMs: 500 } };
     const { startNodes, moveTo: setClockAndSettle } = await setUpOffice(
       undefined,
@@ -259,7 +259,7 @@ describe("scheduled jobs (repeat)", () => {
     await waitForHealth("ready");
   });
 
-  it("a successful run discards the schedule's earlier failed runs, which can still be retried", async () => {
+  it("a successful run marks the job's earlier failed runs as discarded, but an operator can still retry them", async () => {
     const { ground, startNodes, moveTo: setClockAndSettle } = await setUpOffice();
     let brokenDays = [undefined, 2, 3, 5];
     const [node] = await startNodes(1, {
@@ -296,7 +296,7 @@ describe("scheduled jobs (repeat)", () => {
     expect(await listKeys("open")).toEqual(["repeat@2087-03-05", "by hand"]);
   });
 
-  it("all due times during a pause result in one run", async () => {
+  it("a repeating job that was due several times during a pause runs once afterwards", async () => {
     const {
       ground,
       startNodes,
@@ -326,7 +326,7 @@ describe("scheduled jobs (repeat)", () => {
     ]);
   });
 
-  it("jobsState shows the next and last run, and jobsRunNow neither overlaps nor replaces another run", async () => {
+  it("the action `jobsState` shows the next and last run, and `jobsRunNow` neither overlaps nor replaces another run", async () => {
     const { ground, startNodes, jump: setClock } = await setUpOffice();
     const [runs, release] = [[], Promise.withResolvers()];
     const run = (job) => release.promise.then(() => daily(runs).run(job));
@@ -359,7 +359,7 @@ describe("scheduled jobs (repeat)", () => {
   });
 
   it.each(["report", "other"])(
-    'a release with only the unscheduled type "%s" drops the paused run, and the schedule later restarts',
+    'a release without the schedule (job type "%s") drops its paused run, and the schedule restarts when it is back',
     async (kind) => {
       const {
         ground,
@@ -427,7 +427,7 @@ describe("scheduled jobs (repeat)", () => {
   });
 });
 
-it("an invalid perSecond or repeat option stops the start", async () => {
+it("the service fails to start with an invalid `perSecond` or `repeat` option", async () => {
   const { startNodes } = await setUpOffice();
   const wrong = [
     "61 * * * *",

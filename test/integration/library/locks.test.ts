@@ -67,7 +67,7 @@ describe("tx.lock prevents overbooking a course with three seats", () => {
     expect(await countSeats("seen")).toBe(3);
   });
 
-  it("a handleAll batch takes only three seats, without a failed attempt", async () => {
+  it("a batch of events in one `handleAll` call takes only three seats, without a failed attempt", async () => {
     await transaction(async (tx) => {
       for (const _ of PEOPLE) tx.publish("person.registered", { course: "batch" });
     });
@@ -89,7 +89,7 @@ describe("tx.lock prevents overbooking a course with three seats", () => {
     expect(await countSeats("again")).toBe(3);
   });
 
-  it("a lock holder can still write after its nested transactions have each locked the key twice at once", async () => {
+  it("the outer transaction can still write after each nested transaction has locked its key twice concurrently", async () => {
     const lockTwice = (tx) => Promise.all([tx.lock("twice"), tx.lock("twice")]);
     await transaction(async (tx) => {
       await takeSeat(tx, "twice");
@@ -147,7 +147,7 @@ describe("parallel branches of one transaction", () => {
     ["returns", () => {}],
     ["reads again", (tx) => tx.collection("courses").findOne({})],
     ["takes a note", (tx) => tx.collection("notes").insertOne({})],
-  ])("with a helper that reads, locks and then %s", (name, afterLock) => {
+  ])("a helper function that reads, takes a lock and then %s", (name, afterLock) => {
     const book = async (tx, course) => {
       await tx
         .collection("courses")
@@ -296,7 +296,7 @@ it("a lock timeout names the key, also for a deadlock between branches of one tr
   ]);
 });
 
-it("a node's first lock does not query the locks collection", async () => {
+it("a node takes its first lock without reading from the `locks` collection", async () => {
   await transaction((tx) => tx.lock("earlier"));
   await using mongoClient = new MongoClient(ground.options.mongoUrl, {
     monitorCommands: true,

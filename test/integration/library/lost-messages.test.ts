@@ -17,7 +17,7 @@ const consumer = (name, handler: unknown = note) => ({
 });
 const refusing = { handle: () => Promise.reject(new Error("no")), isFinal: () => true };
 
-it("resends to each service exactly the events lost through a deleted binding or queue", async () => {
+it("each service is sent exactly the events that it missed because its binding or queue was deleted", async () => {
   const shop = await ground.start(
     [
       { name: "orders", mixins: [outboxMixin()] },

@@ -100,7 +100,7 @@ it.each([
   });
 });
 
-it("an import that consumes its array fails at a duplicate key, even if the second run gets as many rows", async () => {
+it("an import that removes rows from its input array fails at a duplicate key, instead of committing other rows in a rerun", async () => {
   const rows = ["ada", "taken", "ben", "cem"].map(toPerson);
   await expectNothingStored((tx) => rowsCollection(tx).insertMany(rows.splice(0, 2)));
 });
@@ -143,7 +143,7 @@ it.each([
   });
 });
 
-it("an import that commits through the session fails at a duplicate key", async () => {
+it("an import that commits directly through the MongoDB session fails at a duplicate key", async () => {
   const rows = EMAILS.map(toPerson).values();
   await expectNothingStored(async (tx) => {
     await insertAll(rows)(tx);
@@ -213,7 +213,7 @@ it("an import fails at a duplicate key that contains the generated id of its par
   });
 });
 
-it("only the import with the duplicate key fails when imports share a commit", async () => {
+it("when several imports share a commit, only the one with the duplicate key fails", async () => {
   const imports = Array.from({ length: 20 }, (_, n) =>
     [`first ${n}`, n === 10 ? "taken" : `second ${n}`].map(toPerson).values(),
   );
@@ -258,14 +258,14 @@ it.each([
     () => [{ _id: "folder" }, { _id: randomUUID() }, { _id: new ObjectId() }],
   ],
 ])(
-  "a find-or-create of several documents commits after a lost race on %s index",
+  "a find-or-create of several documents commits after a concurrent insert of the same key in %s index",
   async (_, key, options, createRows) => {
     await prepare(key, options);
     await loseRace((source) => rowsCollection(source).insertMany(createRows()));
   },
 );
 
-it("a find-or-create commits if the race's winner wrote a case-insensitive key in another case", async () => {
+it("a find-or-create commits after a concurrent insert of the same case-insensitive key in another letter case", async () => {
   await prepare({ email: 1 }, CASE_INSENSITIVE);
   await loseRace((source) =>
     rowsCollection(source).insertMany(
@@ -274,7 +274,7 @@ it("a find-or-create commits if the race's winner wrote a case-insensitive key i
   );
 });
 
-it("a find-or-create of a path commits, although a child's key contains its parent's generated id", async () => {
+it("a find-or-create of nested documents commits, although a child's unique key contains its parent's generated id", async () => {
   await prepare({ parentId: 1, title: 1 });
   await loseRace(async (source) => {
     const { insertedId } = await rowsCollection(source).insertOne({
@@ -285,7 +285,7 @@ it("a find-or-create of a path commits, although a child's key contains its pare
   });
 });
 
-it("a find-or-create with upserts commits after a lost race", async () => {
+it("a find-or-create with upserts commits after a concurrent insert of the same key", async () => {
   await loseRace(async (source) => {
     const rows = rowsCollection(source).later ?? rowsCollection(source);
     for (const email of ["ada", "ben"]) {
@@ -297,7 +297,7 @@ it("a find-or-create with upserts commits after a lost race", async () => {
   });
 });
 
-it("concurrent find-or-creates of overlapping lists either commit or throw their second run's error", async () => {
+it("concurrent find-or-creates of overlapping lists either commit, or throw the error that their rerun raised", async () => {
   const findOrCreate = (emails) => {
     const creating = transaction(async (tx) => {
       for (const email of emails)
@@ -322,7 +322,7 @@ it("concurrent find-or-creates of overlapping lists either commit or throw their
   expect(await rowsCollection(db).countDocuments()).toBe(3 + stored);
 });
 
-it("a second run commits if it inserts the rows that the race's winner did not insert", async () => {
+it("a transaction that is rerun after a duplicate key commits if it then inserts all rows except the duplicate", async () => {
   let runs = 0;
   await transaction((tx) =>
     rowsCollection(tx).insertMany(
@@ -332,7 +332,7 @@ it("a second run commits if it inserts the rows that the race's winner did not i
   expect([runs, await rowsCollection(db).countDocuments()]).toEqual([2, 4]);
 });
 
-it("a toggle that has lost a race may delete the winner's document in its second run", async () => {
+it("a transaction that is rerun after a duplicate key may delete the existing document instead of inserting one", async () => {
   let runs = 0;
   await transaction((tx) =>
     rowsCollection(tx)[++runs === 1 ? "insertOne" : "deleteOne"](toPerson("taken")),
@@ -340,7 +340,7 @@ it("a toggle that has lost a race may delete the winner's document in its second
   expect(await rowsCollection(db).countDocuments()).toBe(0);
 });
 
-it("a function that picks a new code in its second run commits, with one warning about retry: false", async () => {
+it("a transaction that picks another unique value when rerun commits, and one warning mentions `retry: false`", async () => {
   using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
   const codes = ["taken", "free", "taken", "also free"];
   const draw = async (tx) => {
@@ -355,7 +355,7 @@ it("a function that picks a new code in its second run commits, with one warning
   ]);
 });
 
-it("an import without duplicates takes two commands, and checking 100 keys after a rerun takes one query", async () => {
+it("an import without duplicates needs two database commands, and checking 100 keys after a rerun needs one query", async () => {
   const createRows = (prefix) =>
     Array.from({ length: 100 }, (_, n) => toPerson(`${prefix} ${n}`));
   await transaction((tx) => rowsCollection(tx).insertMany(createRows("first")));

@@ -149,7 +149,7 @@ describe("outbox and consumer", () => {
     );
   });
 
-  it("operator actions validate their parameters, and are not published to a gateway", async () => {
+  it("operator actions validate their parameters, and are not exposed through an API gateway", async () => {
     await expect(
       broker.call("shipping.deadLetters.list", { limit: "many" }),
     ).rejects.toMatchObject({ code: "INVALID_INPUT" });
@@ -259,7 +259,7 @@ describe("idempotency", () => {
     expect(meta).toEqual({ idempotencyKey: "k7", idempotencyReplayed: true });
   });
 
-  it("an action with a key may not run a second transaction", async () => {
+  it("an action that is called with an idempotency key may not run a second transaction", async () => {
     await broker.call("orders.writeTwice");
     await expect(
       broker.call("orders.writeTwice", {}, { meta: { idempotencyKey: "k6" } }),
@@ -274,7 +274,7 @@ describe("several nodes", () => {
     expect(await loadShipments("N-1")).toMatchObject([{ meta: { producer: "kiosk" } }]);
   });
 
-  it("a supplied MongoClient is used with majority writes, and stays open after the stop", async () => {
+  it("a MongoClient that the application supplies is used with majority writes, and stays open after the broker stops", async () => {
     const mongoClient = new MongoClient(shop.options.mongoUrl, { w: 1 });
     defer(() => mongoClient.close());
     const otherNode = await shop.start([publisher("phone")], {
@@ -291,8 +291,8 @@ describe("several nodes", () => {
   });
 });
 
-describe("backbone options", () => {
-  it('an unrouted event waits for a queue unless unrouted is "drop", and the exchange name is configurable', async () => {
+describe("options of the `backbone` middleware", () => {
+  it('an event that no queue is bound for waits for one, unless the option `unrouted` is "drop"', async () => {
     const ground = await libraryGround(defer);
     const state = (node) => node.call("orders.outboxState");
     const dropping = await ground.start([publisher()], {

@@ -73,7 +73,7 @@ it("create, update and remove publish events with only the entity's public field
   ]);
 });
 
-it("bulk changes publish one event per entity, and lists can be sorted and paged", async () => {
+it("bulk changes publish one event per entity, and `list` supports sorting and paging", async () => {
   const { call, events } = await startProducts();
   await call("products.insert", {
     entities: [3, 20, 7].map((price) => ({ name: "Lamp", price })),
@@ -90,7 +90,7 @@ it("bulk changes publish one event per entity, and lists can be sorted and paged
   expect(page).toMatchObject({ total: 3, rows: [{ price: 13 }] });
 });
 
-it("removing an unknown id or a query object changes nothing, and does not use up the idempotency key", async () => {
+it("`remove` with an unknown id, or with a query object as id, changes nothing and does not use up the idempotency key", async () => {
   const { call, events, count } = await startProducts();
   await call("products.create", { name: "Lamp" });
   for (const id of ["missing", "missing", { $ne: null }])
@@ -191,7 +191,7 @@ it("the event of an oversized entity omits large fields and lists them", async (
   expect(await count()).toBe(0);
 });
 
-it("with dropIn: false, an update ignores undefined values and counts every match", async () => {
+it("with the option `dropIn: false`, an update ignores undefined values and counts every matched document", async () => {
   const { adapter, events } = await startProducts({}, { dropIn: false });
   await adapter.collection.insertOne({ _id: "a", price: 5 });
   const update = { $set: { name: "Lamp", price: undefined } };
@@ -204,7 +204,7 @@ it("with dropIn: false, an update ignores undefined values and counts every matc
   expect(await events()).toHaveLength(2);
 });
 
-it("updates behave as with the official adapter by default", async () => {
+it("by default, updates behave as they do with moleculer-db's official MongoDB adapter", async () => {
   const { adapter, events } = await startProducts();
   const warn = mock.method(process, "emitWarning", () => {});
   defer(() => warn.mock.restore());
@@ -223,7 +223,7 @@ it("updates behave as with the official adapter by default", async () => {
   expect(warn.mock.calls[0].arguments[0]).toContain("dropIn: false");
 });
 
-it("unrouted entity events are dropped after an hour, while other events keep waiting for a consumer", async () => {
+it("entity events that no queue is bound for are dropped after an hour, while other events keep waiting", async () => {
   const ground = await libraryGround(defer);
   let aheadMs = 0;
   const broker = await ground.start(

@@ -32,7 +32,7 @@ const readDepths = async ({ backbone }) =>
     ({ messages }) => messages,
   );
 
-it("an event only for an omitted service counts as published, while other events wait for their consumers", async () => {
+it("an event whose only consumer is not installed counts as published, while other events wait for their consumers", async () => {
   const ground = await libraryGround(defer);
   const options = { contracts, omitServices: ["billing"] };
   const shop = await ground.start([orders()], options);
@@ -49,7 +49,7 @@ it("an event only for an omitted service counts as published, while other events
   ]);
 });
 
-it("a node without services records nothing and declares no queues until it gets a service", async () => {
+it("a node registers nothing and declares no queues until it has a service", async () => {
   const ground = await libraryGround(defer);
   const shell = await ground.start([], { contracts, relay: false });
   const readRecord = async () => [
@@ -64,7 +64,7 @@ it("a node without services records nothing and declares no queues until it gets
   expect(await readRecord()).toEqual([3, 1, [0, 0]]);
 });
 
-it("the queues of an omitted service are removed once no running node declares that service", async () => {
+it("the queues of a service that is left out of the installation are removed once no running node has that service", async () => {
   const ground = await libraryGround(defer);
   const shortLeaseOptions = {
     ...ground.options,

@@ -10,7 +10,7 @@ import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
 
-it("a single-database user gets a change stream and can change retention; a second database degrades health", async () => {
+it("the library works with a MongoDB user limited to one database, and health is degraded if a service needs another", async () => {
   const { urlOf } = await guardedMongod(defer);
   const root = new MongoClient(urlOf("root"));
   defer(() => root.close());

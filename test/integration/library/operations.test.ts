@@ -102,7 +102,7 @@ it.each([
   },
 );
 
-it("a console replay is audited under the operator's name, and pauses when its canary fails", async () => {
+it("a bulk replay from the console is audited under the operator's name, and pauses if its trial dead letter fails", async () => {
   await broker.getLocalService("orders").transaction(null, async (tx) => {
     for (const number of [1, 2, 3]) tx.publish("order.placed", { number });
   });

@@ -31,7 +31,7 @@ async function startShop(options = {}) {
   return { ground, shop, step: callRelay, place, startNode };
 }
 
-it("an ordered consumer that RabbitMQ cancels requeues its messages, and stays unsubscribed while paused", async () => {
+it("an in-order consumer whose subscription RabbitMQ cancels requeues its messages, and does not resubscribe while paused", async () => {
   const {
     ground,
     step: callRelay,
@@ -101,7 +101,7 @@ describe.each([
   ["a consumer", []],
   ["an ordered consumer", ["shipping"]],
 ])("%s", (_, ordered) => {
-  it("a pause lets the running event finish, and holds the others in order without an attempt or a redelivery", async () => {
+  it("a pause lets the current event finish, and keeps later events waiting in order without using their attempts", async () => {
     const {
       ground,
       step: callRelay,
@@ -269,7 +269,7 @@ it("the pause history is sorted by start time, whether or not a pause has ended"
   expect([await list(1), await list(3), await list(9)]).toEqual(["d", "dcb", "dcba"]);
 });
 
-it("pausing one job type leaves the other types running, and the health status ready", async () => {
+it("pausing one job type leaves the other types running, and the health status stays `ready`", async () => {
   const { ground, shop, step: callRelay, startNode } = await startShop();
   const done = [];
   const kinds = ["mail", "print"].map((kind) => ({

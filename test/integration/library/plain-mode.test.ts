@@ -24,7 +24,7 @@ const buildPrograms = (way, size, steps, stepsByIndex = {}) =>
 const parse = (rows) => rows.map((row) => JSON.parse(row));
 
 it.each(ALL_WAYS)(
-  "every kind of step gives the same result as in plain mode: %s",
+  "every kind of operation gives the same result with and without transaction optimisations: %s",
   async (way) => {
     const { programs } = everyStep(way);
     if (!["action", "group", "siblings"].includes(way))
@@ -38,7 +38,8 @@ it.each(ALL_WAYS)(
   },
 );
 
-it("random programs give the same result as in plain mode", () => search(12, 1));
+it("random programs give the same result with and without transaction optimisations", () =>
+  search(12, 1));
 
 // Both modes could be wrong in the same way, so the following tests also assert the expected values.
 it.each(ALL_WAYS)("a repeated run starts from the original input: %s", async (way) => {
@@ -95,14 +96,14 @@ it("of 200 concurrent calls that update one counter, only the two with a duplica
   expect(parse(shop.totals)).toContainEqual({ _id: "count", n: 198 });
 });
 
-it("a read outside tx sees what the previous handler has written", async () => {
+it("a read outside the transaction sees what the previous handler has written", async () => {
   const { shop } = await compare({
     programs: buildPrograms("handler", 4, ["addMissing"]),
   });
   expect(shop.turns).toHaveLength(1);
 });
 
-it("a call whose parameters can't be restored does not run twice for a deferred insert", async () => {
+it("a call with parameters that can't be restored for a rerun runs only once", async () => {
   const programs = buildPrograms("action", 1, ["changeBytes"]);
   programs[0].input.bytes = new Uint8Array(1);
   expect((await compare({ programs })).answers).toEqual(["failed: 1"]);
@@ -122,7 +123,7 @@ it.each([
   expect(answers).toEqual([`failed: ${code}`, "failed: 11000"]);
 });
 
-it("a function that consumes an iterator fails at its bad step, and stores no later one", async () => {
+it("a function that consumes an iterator fails at the invalid item, and stores no later item", async () => {
   const bad = ["throwInside", "badUpdate", "lockInBranches"];
   const steps = bad.map((step) => ["insert", step, "insert", "read", "publish"]);
   const programs = buildPrograms("action", bad.length, [], steps);
@@ -137,7 +138,7 @@ it.each([
   [["insert", "read", "badUpdate"]],
   [["insertLater", "badUpdate"]],
 ])(
-  "a failure that can't be hiding a duplicate key causes no second run: %j",
+  "a failed transaction is not rerun if a duplicate key can't be the cause of its error: %j",
   async (steps) => {
     const programs = buildPrograms("action", 1, ["countRuns", ...steps]);
     const { shop } = await compare({ programs });

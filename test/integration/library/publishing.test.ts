@@ -35,7 +35,7 @@ const shipping = (handler) => ({
   consumes: { "order.placed": handler },
 });
 
-it("request id, span, metaKeys and headers survive retries and a replay, and reach follow-up events and jobs", async () => {
+it("an event's request id, trace, meta and headers survive retries and a replay, and pass to follow-up events and jobs", async () => {
   const ground = await libraryGround(defer);
   const [calls, seen] = [[], []];
   let isBroken = true;
@@ -89,7 +89,7 @@ it("request id, span, metaKeys and headers survive retries and a replay, and rea
   expect(calls[0].options.timeout).toBe(9_000);
 });
 
-it("each handler of a batch runs in its own OpenTelemetry trace, and passes on only its node's metaKeys", async () => {
+it("each event of a batch is handled in its own OpenTelemetry trace, with only the meta fields listed in `metaKeys`", async () => {
   const storage = new AsyncLocalStorage();
   otel.context.setGlobalContextManager({
     active: () => storage.getStore() ?? otel.ROOT_CONTEXT,
@@ -154,7 +154,7 @@ it("a delayed event stays out of the outbox until it is due, survives a restart,
   expect(await ground.all("orders", "outbox_delayed")).toEqual([]);
 });
 
-it("erasing a person also blanks their data in delayed events", async () => {
+it("erasing a person also removes their data from delayed events", async () => {
   const userId = Type.String();
   const personal = { of: "userId", blank: { email: "" } };
   const events = {

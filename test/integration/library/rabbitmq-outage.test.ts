@@ -28,7 +28,7 @@ const { ground, proxy, url, connect } = await setUp(async (defer) => {
   return { ground, proxy, url, connect };
 });
 
-it("reconnects if the connection breaks while the setup closes a channel", async () => {
+it("reconnects if the connection breaks while a channel is being closed during setup", async () => {
   let setups = 0;
   const connection = await connect({
     async setup(model) {

@@ -12,7 +12,7 @@ import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
 
-it("the README's example stores a fault, creates one task, and prints the documented output", async () => {
+it("the README's example program runs, and prints the documented output", async () => {
   const { options, all } = await libraryGround(defer);
   const [, program, documentedOutput] = /```js\n(.*?)```.*?It prints `(.*?)`/s.exec(
     readFileSync(join(ROOT, "README.md"), "utf8"),

@@ -51,7 +51,7 @@ async function stopSecondRelease(): Promise<void> {
     );
 }
 
-describe("events that only one release handles", () => {
+describe("event types that only one of two running releases handles", () => {
   it("each event takes effect once, at its first attempt, while both releases run", async () => {
     const eventIds = await Promise.all(Array.from({ length: 12 }, () => refund()));
     for (const eventId of eventIds) await waitForInboxEntry(eventId, {});
@@ -59,7 +59,7 @@ describe("events that only one release handles", () => {
     expect(await ground.all("shipping", "effects")).toHaveLength(12);
   });
 
-  it("events skipped while that release was down, or by a 1.0.0 node, are handled when it returns", async () => {
+  it("events that were skipped while the release with the handler was down are handled when it returns", async () => {
     await stopSecondRelease();
     const [plain, skippedByOldNode, unselected] = [
       await refund(),
@@ -141,7 +141,7 @@ describe("a new handler that is more specific than an older release's wildcard",
     expect(await usedKeys(name)).toEqual([`${name}.paid`]);
   });
 
-  it("in an ordered service, the events wait for the end of the rollout, and the log gives the remedy", async () => {
+  it("in a service that handles events in order, the events wait until the rollout ends, and the log says what to do", async () => {
     const options = { ordered: ["dues"] };
     const older = await start("dues", ["dues.*"], options);
     const warn = jest.spyOn(older.getLocalService("dues").logger, "warn");
@@ -154,7 +154,7 @@ describe("a new handler that is more specific than an older release's wildcard",
   });
 });
 
-describe("skipped inbox entries", () => {
+describe("events that the inbox records as skipped", () => {
   it("a skipped event counts as processed only for a node that has no handler for it", async () => {
     const { eventId } = await waitForInboxEntry(
       { $exists: true },

@@ -70,7 +70,7 @@ const findDeadLetterId = async (consumer) =>
   (await runJsonCommand("dlq list", { consumer })).items[0].id;
 
 describe("the library's REPL commands", () => {
-  it("queues lists the queues of all nodes, whether or not the REPL's node has the backbone", async () => {
+  it("the command `queues` lists the queues of all nodes, even if the REPL's node doesn't use the library's middleware", async () => {
     const { items } = await runJsonCommand("queues");
     expect(items.map(({ name }) => name)).toEqual([
       "parked.dlq",
@@ -83,7 +83,7 @@ describe("the library's REPL commands", () => {
     );
   });
 
-  it("relay and outbox show the active relay and each service's outbox", async () => {
+  it("the commands `relay` and `outbox` show the active relay and each service's outbox", async () => {
     expect(await runJsonCommand("relay")).toMatchObject({ nodeId: main.nodeID });
     expect(await runJsonCommand("outbox")).toMatchObject({
       items: ["gift_wrap", "orders", "shipping"].map((service) => ({
@@ -98,7 +98,7 @@ describe("the library's REPL commands", () => {
     );
   });
 
-  it("dlq list and dlq groups merge the dead letters of all services", async () => {
+  it("the commands `dlq list` and `dlq groups` combine the dead letters of all services", async () => {
     const first = await runJsonCommand("dlq list", { limit: 1 });
     const second = await runJsonCommand("dlq list", {
       limit: 1,
@@ -114,7 +114,7 @@ describe("the library's REPL commands", () => {
     ]);
   });
 
-  it("dlq edit changes one field, keeps strings as strings, and explains invalid options", async () => {
+  it("the command `dlq edit` changes one field, keeps strings as strings, and explains invalid options", async () => {
     const id = await findDeadLetterId("gift_wrap");
     const edit = (options) => runCommand(`dlq edit ${id}`, options);
     await edit({ field: "lines", jsonValue: '[{"count":1,"note":"a"}]' });
@@ -138,7 +138,7 @@ describe("the library's REPL commands", () => {
     });
   });
 
-  it("of two concurrent dlq edits, each either is stored or reports an error", async () => {
+  it("each of two concurrent `dlq edit` commands either saves its change or reports an error", async () => {
     const id = await findDeadLetterId("gift_wrap");
     const outputs = await Promise.all(
       ["a", "b"].map((field) => runCommand(`dlq edit ${id}`, { field, value: "x" })),
@@ -150,7 +150,7 @@ describe("the library's REPL commands", () => {
     ]);
   });
 
-  it("event-types lists the event types with their publishers and consumers", async () => {
+  it("the command `event-types` lists the event types with their publishers and consumers", async () => {
     await main.backbone.reports.beat();
     expect(await runCommand("event-types order.*")).toMatch(
       /^order\.placed +\d +orders +gift_wrap shipping$/m,
@@ -223,9 +223,12 @@ describe("the library's REPL commands", () => {
       { service: "x" },
       "A service with an outbox named x was not found.",
     ],
-  ])("explains the mistake in %s %j", async (line, options, expectedMessage) => {
-    expect(await runCommand(line, options)).toContain(expectedMessage);
-  });
+  ])(
+    "the command `%s` with the invalid arguments %j explains the mistake",
+    async (line, options, expectedMessage) => {
+      expect(await runCommand(line, options)).toContain(expectedMessage);
+    },
+  );
 
   it("reports a stopped service as not responding, and still shows its queue", async () => {
     await other.stop();

@@ -126,8 +126,8 @@ it("an import from an array fails at a duplicate key, even if it catches the err
   expect(await countPeople()).toBe(1);
 });
 
-describe("legitimate second runs", () => {
-  it("a find-or-create that reads outside its transaction commits after losing a race", async () => {
+describe("transactions that may be rerun safely", () => {
+  it("a find-or-create that reads outside its transaction commits after a concurrent insert of the same key", async () => {
     const result = await transaction(async (tx) => {
       if (await db.collection("people").findOne(person("ada")))
         return add(tx, "ben").then(() => "found");
@@ -137,7 +137,7 @@ describe("legitimate second runs", () => {
     expect([result, await countPeople()]).toEqual(["found", 3]);
   });
 
-  it("a function can catch a duplicate key, call an action once, and throw its own error", async () => {
+  it("a function that catches a duplicate key error can call an action exactly once, and then throw its own error", async () => {
     const result = transaction((tx) =>
       add(tx, "taken").catch(async () => {
         await broker.call("shop.notify");
@@ -148,7 +148,7 @@ describe("legitimate second runs", () => {
     expect(notify).toHaveBeenCalledTimes(1);
   });
 
-  it("the other functions of a shared commit succeed when one of them fails", async () => {
+  it("when one of several functions that share a commit fails, the others succeed", async () => {
     const outcomes = await Promise.allSettled(
       ["ada", "ben", "taken", "cem"].map((name) =>
         transaction((tx) => add(tx, name), { group: "all" }),

@@ -33,7 +33,7 @@ async function startShop(options = {}) {
 }
 
 it.each([{}, { strict: true }, { strict: true, restoreInput: false }])(
-  "a streamed import with retry: false stores every row, and its key prevents a second import: %j",
+  "a streamed import with `retry: false` stores every row, and its idempotency key prevents a second import: %j",
   async (options) => {
     const { transaction, callWithKey, listIds, published, db } = await startShop(options);
     const rows = Readable.from(["ada", "ben"]);
@@ -60,7 +60,7 @@ it.each([{}, { strict: true }, { strict: true, restoreInput: false }])(
   },
 );
 
-it("with retry: false, a duplicate key is thrown at its insert in the only run", async () => {
+it("with `retry: false`, the function runs once, and the insert of a duplicate key throws immediately", async () => {
   const { transaction, listIds, db } = await startShop();
   await add(db, "taken");
   const work = jest.fn((tx) =>
@@ -90,7 +90,7 @@ it.each([
   },
 );
 
-it("with retry: false, inner transactions that lock keys in opposite orders commit in the only run", async () => {
+it("with `retry: false`, nested transactions that lock keys in opposite orders commit without a rerun", async () => {
   const { transaction, listIds } = await startShop();
   const lockBoth = (first, second) =>
     transaction(async (tx) => {
@@ -103,7 +103,7 @@ it("with retry: false, inner transactions that lock keys in opposite orders comm
   expect([work.mock.calls.length, await listIds()]).toEqual([1, ["a", "b"]]);
 });
 
-it("retry: false is rejected in a group, a transaction and a handler, before its function runs", async () => {
+it("`retry: false` is rejected for a grouped or nested transaction and inside a handler, before the function runs", async () => {
   const { transaction, callWithKey, deliver } = await startShop();
   const work = jest.fn();
   const nest = (ctx) =>
@@ -120,13 +120,16 @@ it("retry: false is rejected in a group, a transaction and a handler, before its
 it.each([
   ["a retry that is no boolean", { retry: 0 }, () => {}, "write retry: false"],
   ["tx.session after an insert", {}, (tx) => tx.session, "pass { retry: false }"],
-])("%s causes one warning with a remedy", async (_, options, finish, remedy) => {
-  const { transaction, listIds } = await startShop();
-  using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
-  for (const id of ["ada", "ben"])
-    await transaction((tx) => add(tx, id).then(() => void finish(tx)), options);
-  expect(warn.mock.calls.map(([text]) => text)).toEqual([
-    expect.stringContaining(remedy),
-  ]);
-  expect(await listIds()).toEqual(["ada", "ben"]);
-});
+])(
+  "%s causes one warning that says how to fix it",
+  async (_, options, finish, remedy) => {
+    const { transaction, listIds } = await startShop();
+    using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
+    for (const id of ["ada", "ben"])
+      await transaction((tx) => add(tx, id).then(() => void finish(tx)), options);
+    expect(warn.mock.calls.map(([text]) => text)).toEqual([
+      expect.stringContaining(remedy),
+    ]);
+    expect(await listIds()).toEqual(["ada", "ben"]);
+  },
+);

@@ -83,7 +83,7 @@ const CHANGE_TIMINGS = {
 
 beforeEach(() => db.collection("bookings").deleteMany({}));
 
-describe("undoing a function's changes to its input before a retry", () => {
+describe("undoing a transaction function's changes to its input before a retry", () => {
   it.each(Object.keys(CHANGE_TIMINGS))(
     "undoes a change that is made %s",
     async (place) => {
@@ -106,7 +106,7 @@ describe("undoing a function's changes to its input before a retry", () => {
     expect(await loadBookedAmounts()).toEqual([700, 700]);
   });
 
-  it("undoes the changes of a group in which one member fails, even to a field that all members changed", async () => {
+  it("undoes the changes of all grouped functions when one of them fails, even to a field that all of them changed", async () => {
     const count = await run({ rows: createRows(5), count: 0 }, async (ctx) => {
       const work = (row, index) => async (tx) => {
         if (index === 4) throw new Error("No such account.");
@@ -131,7 +131,7 @@ describe("undoing a function's changes to its input before a retry", () => {
     expect(await loadBookedAmounts()).toEqual([700]);
   });
 
-  it("undoes a change to a row that an event listener has removed from its input", async () => {
+  it("undoes a change to a row that an event listener took out of `ctx.params` before the transaction", async () => {
     program = (ctx) => runWithConflict(ctx, convert(ctx.params.rows.shift()));
     await broker.emit("heard", { rows: createRows(1) });
     expect(await loadBookedAmounts()).toEqual([700]);
@@ -226,7 +226,7 @@ describe("undoing a function's changes to its input before a retry", () => {
     },
   );
 
-  it("undoes a change that a leftover branch of the first run makes during the second run", async () => {
+  it("undoes a change that unfinished async code from the first run makes during the retry", async () => {
     const [again, late] = [Promise.withResolvers(), Promise.withResolvers()];
     await run({ amount: 7 }, (ctx) =>
       runWithConflict(ctx, async (tx, isFirst) => {
@@ -243,7 +243,7 @@ describe("undoing a function's changes to its input before a retry", () => {
     expect(await loadBookedAmounts()).toEqual([700]);
   });
 
-  it("warns once and names the changed field, unless the change is an inserted document's id", async () => {
+  it("a change to the input causes one warning that names the field, unless it is the id of an inserted document", async () => {
     using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
     program = async (ctx) => {
       await shop.transaction(ctx, (tx) =>
@@ -261,7 +261,7 @@ describe("undoing a function's changes to its input before a retry", () => {
   });
 });
 
-describe("changes to the input by other code", () => {
+describe("changes to the input by code outside the transaction", () => {
   it("rows that parallel workers take from the input are not restored and processed twice", async () => {
     await run({ rows: createRows(6) }, (ctx) => {
       const work = async () => {
@@ -274,7 +274,7 @@ describe("changes to the input by other code", () => {
   });
 
   it.each(Object.keys(CHANGE_TIMINGS))(
-    "other code's changes are kept, and cause no error in a function that only reads %s",
+    "outside changes are kept, and cause no error in a transaction function that only reads %s",
     async (place) => {
       const { notes, made } = await run({ notes: [] }, async (ctx) => {
         let [isRunning, made] = [true, 0];
@@ -291,7 +291,7 @@ describe("changes to the input by other code", () => {
     },
   );
 
-  it("other code may overwrite a meta field that an action called by the function has set", async () => {
+  it("outside code may overwrite a meta field that was set by an action called in the transaction", async () => {
     const meta = {};
     const work = (ctx) => {
       const called = Promise.withResolvers();
@@ -305,7 +305,7 @@ describe("changes to the input by other code", () => {
     expect(meta.server).toBe("b");
   });
 
-  it("other code may replace an id that the function has set with an equal id", async () => {
+  it("outside code may replace an id that the transaction function has set with an equal id", async () => {
     const params = { id: "a".repeat(24) };
     const parse = () => Object.assign(params, { id: new ObjectId(params.id) });
     await run(params, (ctx) =>
@@ -323,7 +323,7 @@ describe("changes to the input by other code", () => {
       { log: [1, 1] },
     ],
   ])(
-    "nothing is committed if the function and other code both change %s",
+    "nothing is committed if the transaction function and outside code both change %s",
     async (field, change, left) => {
       const params = { total: 0, rows: [1, 2, 3] };
       const work = (ctx) => {
@@ -363,7 +363,7 @@ it("an input with a circular reference, a revoked proxy and getters with side ef
   expect(await loadBookedAmounts()).toEqual([700, 700]);
 });
 
-it("a long call stops watching objects that were replaced in its meta, unless the input still refers to them", async () => {
+it("an object that was replaced in `ctx.meta` is no longer checked for changes, unless the input still refers to it", async () => {
   let reads = 0;
   const counting = {
     get value() {
@@ -396,8 +396,8 @@ async function withOpenTransaction(ctx, work) {
 }
 const alone = (_, work) => work();
 
-describe("ctx.meta and ctx.locals in a second run", () => {
-  it("a rolled-back id is removed from locals, even while another transaction is open", async () => {
+describe("ctx.meta and ctx.locals when a transaction is retried", () => {
+  it("the id of a rolled-back insert is removed from `ctx.locals`, even while another transaction is open", async () => {
     const cartId = await run({}, async (ctx) => {
       await withOpenTransaction(ctx, () =>
         runWithConflict(ctx, async (tx) => {
@@ -523,7 +523,7 @@ describe("large inputs", () => {
     ["alone", alone],
     ["beside another", withOpenTransaction],
   ])(
-    "a change late in the call takes effect once if the function runs %s",
+    "a change to the input late in a long call is applied only once if the transaction function runs %s",
     async (_, wrap) => {
       const row = { amount: 7 };
       await runWithLargeInput(row, wrap, (ctx) =>
@@ -539,7 +539,7 @@ describe("large inputs", () => {
     },
   );
 
-  it("late changes take effect once in a group in which one member fails", async () => {
+  it("changes to the input late in a long call are applied only once when one of several grouped functions fails", async () => {
     const rows = createRows(5);
     const works = [
       ...rows.map(convert),
@@ -563,7 +563,7 @@ describe("large inputs", () => {
     expect([row.status, await loadBookedAmounts()]).toEqual(["begun", [700]]);
   });
 
-  describe("while another transaction is open", () => {
+  describe("retrying a transaction while another one of the same call is open", () => {
     const customers = (tx) => tx.collection("customers");
     const insert = async (tx, document) =>
       (await customers(tx).insertOne(document)).insertedId;
@@ -586,7 +586,7 @@ describe("large inputs", () => {
         async (tx) => (await customers(tx).updateOne(...upsert())).upsertedId,
       ],
       ["in a document", (tx) => customers(tx).findOneAndUpdate(...upsert())],
-    ])("the input does not keep a rolled-back id %s", async (_, add) => {
+    ])("the input does not keep the id of a rolled-back insert %s", async (_, add) => {
       const row = { amount: 7 };
       await runWithLargeInput(row, withOpenTransaction, (ctx) =>
         runWithConflict(ctx, async (tx) => {
@@ -606,7 +606,7 @@ describe("large inputs", () => {
     });
 
     // This test must come before the next ones, because an action warns only once.
-    it("warns of a rolled-back id that either the function or the caller may have generated", async () => {
+    it("warns about the id of a rolled-back insert if it is unclear whether the function or its caller generated it", async () => {
       using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
       const row = {};
       await runWithLargeInput(row, withOpenTransaction, (ctx) =>

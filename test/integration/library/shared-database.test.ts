@@ -50,7 +50,7 @@ describe("services that share one database", () => {
     expect(ran.sort()).toEqual(["mail: confirm for mail", "sms: confirm for sms"]);
   });
 
-  it("a service cancels and counts only its own timers", async () => {
+  it("a service cancels and counts only its own delayed jobs", async () => {
     const timer = { kind: "confirm", key: "B", data: {}, dueAt: new Date("2100-01-01") };
     for (const name of ["mail", "sms"]) await transact(name, (tx) => tx.schedule(timer));
     await transact("sms", (tx) => tx.unschedule(timer));
@@ -70,7 +70,7 @@ describe("services that share one database", () => {
     });
   });
 
-  it("the cleanup deletes only chunks whose dead letter is gone", async () => {
+  it("the cleanup deletes the stored chunks of a large message only if its dead letter no longer exists", async () => {
     const { _id } = await db.collection("lib_dead_letters").findOne();
     const chunks = db.collection("lib_dead_letter_chunks");
     await chunks.insertMany([{ deadLetterId: _id }, { deadLetterId: "mail:gone" }]);

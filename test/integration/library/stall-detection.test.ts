@@ -29,7 +29,7 @@ const worker = (name, kind, pools = undefined) => ({
 const toNames = ({ problems }) =>
   problems.map(({ code, subject }) => `${code} ${subject}`).sort();
 
-it("health reports each stall with its cause on any node, does not mistake slow work for one, and clears it", async () => {
+it("every node's health check reports stalled processing with its cause until it ends, but does not report slow work", async () => {
   const ground = await libraryGround(defer);
   const slow = Promise.withResolvers();
   defer(() => slow.resolve());
@@ -238,7 +238,7 @@ it("health reports each stall with its cause on any node, does not mistake slow 
   expect(await readGauge()).toBe(0);
 });
 
-it("health reports a node that can't write to MongoDB on the other nodes, until it writes again", async () => {
+it("other nodes' health checks report a node that can't write to MongoDB, until it can write again", async () => {
   const ground = await libraryGround(defer);
   const cluster = { transporter: "Fake", namespace: ground.options.database("bus") };
   const relay = await ground.start([], SHORT_LEASE, cluster);
@@ -262,7 +262,7 @@ it.each([
     { blockConnection: true, blockTimeMS: 8_000 },
   ],
 ])(
-  "health is unavailable with the cause writes_unconfirmed while MongoDB %s",
+  "the health status is `unavailable` with the cause `writes_unconfirmed` while MongoDB %s",
   async (_, options, fault) => {
     const ground = await libraryGround(defer);
     const node = await ground.start([], {

@@ -32,7 +32,7 @@ async function startUntilWaiting(options) {
 }
 
 describe("starting while a server is down", () => {
-  it("keeps waiting for RabbitMQ even if the port number contains 403, the code of a refused login", async () => {
+  it('keeps waiting for RabbitMQ, and does not mistake "403" in the port number for a refused login', async () => {
     const port = await claimPort(24_030);
     const real = new URL(ground.options.amqpUrl);
     const amqpUrl = Object.assign(new URL(real), { host: `127.0.0.1:${port}` }).href;
@@ -48,7 +48,7 @@ describe("starting while a server is down", () => {
     await broker.stop();
   });
 
-  it("a stop ends a start that is waiting for MongoDB", async () => {
+  it("stopping the broker aborts a start that is waiting for MongoDB", async () => {
     const proxy = await TcpProxy.to(ground.options.mongoUrl, 27_017);
     defer(() => proxy.close());
     proxy.cut();

@@ -41,7 +41,7 @@ const start = async (strict) => {
 };
 const ENTRY_POINTS = ["action", "group", "committing", "handler", "job"];
 
-it("strict mode repeats every side effect outside tx, and commits once", async () => {
+it("strict mode reruns each transaction function, so side effects outside the transaction repeat, but it commits once", async () => {
   const { mails, ...stored } = await start(true);
   expect(stored).toEqual({ rows: ENTRY_POINTS, events: ENTRY_POINTS });
   for (const name of ENTRY_POINTS)
@@ -76,7 +76,7 @@ describe("with restoreInput: false", () => {
     return { run, rows: shop.db.collection("rows") };
   };
 
-  it("strict mode rejects a function that changes its input, but allows inserted ids, cached values and calls", async () => {
+  it("strict mode rejects a function that changes its input, except for a generated `_id` or a value cached in `ctx.locals`", async () => {
     const { run, rows } = await startShop(true);
     const store = async (ctx, tx) => {
       ctx.locals.clerk ??= await ctx.call("shop.note");
@@ -91,7 +91,7 @@ describe("with restoreInput: false", () => {
     expect(await rows.distinct("amount")).toEqual([7]);
   });
 
-  it("the library does not read the input unless strict mode is on", async () => {
+  it("the library does not inspect the call's input unless strict mode is on", async () => {
     const { run } = await startShop(false);
     const get = jest.fn();
     const row = Object.defineProperty({}, "amount", { get, enumerable: true });

@@ -107,7 +107,7 @@ function delaySearches(hold) {
   defer(() => spy.mockRestore());
 }
 
-it("a timer waits without failing for an event in a paused consumer's queue, while other timers run", async () => {
+it("a timer job waits, without failing, for a related event in a paused consumer's queue, while other timers run", async () => {
   const { ground, broker, pay, passRows, readAnHourLater } = await startShop();
   await whilePaused(broker, "orders", async () => {
     await pay("a");
@@ -153,7 +153,7 @@ it("a timer waits for a dead-lettered event until it is replayed or discarded", 
   expect(await readAnHourLater()).toEqual({ a: "paid", b: "expired", c: "expired" });
 });
 
-it("a timer does not wait for a dead letter that onDeadLetter has compensated", async () => {
+it("a timer job does not wait for a dead letter that the `onDeadLetter` hook has compensated", async () => {
   const { ground, release, pay, readAnHourLater } = await startShop({
     onDeadLetter: async () => {},
   });
@@ -163,7 +163,7 @@ it("a timer does not wait for a dead letter that onDeadLetter has compensated", 
   expect(await readAnHourLater()).toEqual({ a: "expired", b: "expired", c: "expired" });
 });
 
-it("the job's timeout covers the waitsFor function, but not the search for the event", async () => {
+it("the job's timeout applies to its `waitsFor` function, but not to the search for pending events", async () => {
   const waitsFor = ({ data }) =>
     data.id === "c"
       ? new Promise(() => {})
@@ -178,7 +178,7 @@ it("the job's timeout covers the waitsFor function, but not the search for the e
   ]);
 });
 
-it("a timer does not run if it is unscheduled during the search for its event", async () => {
+it("a timer job does not run if it is cancelled during the search for pending events", async () => {
   const begun = [];
   const { ground, broker, readAnHourLater } = await startShop({
     kind: { run: async ({ data }) => void begun.push(data.id) },
@@ -200,7 +200,7 @@ it("a timer does not run if it is unscheduled during the search for its event", 
   expect(begun.sort()).toEqual(["b", "c"]);
 });
 
-it("a timer is postponed by a throttle that begins during the search for its event", async () => {
+it("a timer job is postponed if its type is throttled during the search for pending events", async () => {
   const throttled = Promise.withResolvers();
   const waitsFor = jest.fn(async (_, { throttle }) => {
     if (waitsFor.mock.calls.length === 3) throttled.resolve(await throttle(HOUR));
@@ -218,9 +218,12 @@ it.each([
   [{ eventType: "paymnet.succeeded" }, "the exact name of an event"],
   [{ eventType: "payment.*" }, "the exact name of an event"],
   [{ where: undefined }, "does not say which event"],
-])("a timer fails with a remedy if waitsFor returns %o", async (awaited, message) => {
-  const { ground, readAnHourLater } = await startShop({ awaited, relay: false });
-  expect(await readAnHourLater()).toEqual({});
-  const [{ lastError }] = await ground.all("orders", "jobs");
-  expect(lastError.message).toContain(message);
-});
+])(
+  "a timer job fails with a helpful message if `waitsFor` returns %o",
+  async (awaited, message) => {
+    const { ground, readAnHourLater } = await startShop({ awaited, relay: false });
+    expect(await readAnHourLater()).toEqual({});
+    const [{ lastError }] = await ground.all("orders", "jobs");
+    expect(lastError.message).toContain(message);
+  },
+);

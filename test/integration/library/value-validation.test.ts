@@ -141,7 +141,7 @@ it("a mixin's handlers receive their events, unless the service overrides them",
   expect((await send({}, "user.deleted")).eventType).toBe("user.deleted");
 });
 
-it("handleAll gets the events of one aggregate in one call", async () => {
+it("a `handleAll` handler gets the events of one aggregate in one call", async () => {
   await transact((tx) =>
     [1, 2, 3].map((n) => tx.publish("line.added", { n }, { aggregateId: "a" })),
   );
@@ -200,7 +200,7 @@ describe("startup diagnostics", () => {
     );
   });
 
-  it("logs that an ordered service does not exist", async () => {
+  it("logs a message if a service that is configured for in-order handling does not exist", async () => {
     const { broker, logs } = create(ground, { ordered: ["v2.shipping"], relay: false });
     broker.createService(shipping({ version: 2 }));
     await broker.start();

@@ -85,7 +85,7 @@ describe("SMS through Twilio", () => {
   });
 
   it.each([21612, 21702, 21705, 99999])(
-    "treats the error code %i as an outage instead of blaming the recipient",
+    "treats Twilio's error code %i as an outage, not as an invalid recipient",
     async (error_code) => {
       const sender = twilioSender(settings());
       peer.plan("+4930100009", { status: "failed", error_code });
@@ -96,14 +96,14 @@ describe("SMS through Twilio", () => {
     },
   );
 
-  it("a 429 response gives the time to wait", async () => {
+  it("the error for a 429 response includes the time to wait", async () => {
     peer.plan("+4930100004", "busy");
     await expect(
       twilioSender(settings()).send(message("+4930100004")),
     ).rejects.toMatchObject({ retryAfterMs: 1_000 });
   });
 
-  it("treats a wrong auth token as an outage instead of blaming the recipient", async () => {
+  it("treats a wrong auth token as an outage, not as an invalid recipient", async () => {
     const wrong = twilioSender(settings({ authToken: "wrong" }));
     await expect(wrong.send(message("+4930100005"))).rejects.toBeInstanceOf(
       ChannelUnavailableError,
@@ -129,7 +129,7 @@ describe("SMS through Twilio", () => {
     expect(await sender.send({ ...sent, repeated: true })).not.toBe(first);
   });
 
-  it("a retry ignores an identical SMS that was sent before this one was due", async () => {
+  it("a retry does not mistake an older SMS with the same text for its own first attempt", async () => {
     const sender = twilioSender(settings());
     const sent = message("+4930100007");
     await sender.send(sent);
@@ -186,7 +186,7 @@ describe("Web Push", () => {
     ]);
   });
 
-  it("a retry has the same topic so that it replaces the first message, and other messages do not", async () => {
+  it("a retry has the same `Topic` header, so that it replaces the first attempt, while other messages have their own", async () => {
     const browser = pushPeer.subscribe();
     const sent = buildPushMessage(browser);
     for (const pushMessage of [

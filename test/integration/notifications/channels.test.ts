@@ -39,7 +39,7 @@ const world = await setUp(async (defer) => {
   return world;
 });
 
-describe("embedded sender", () => {
+describe("the built-in sender that stores e-mails in MongoDB", () => {
   it("stores a resent message once, without losing the messages sent at the same time", async () => {
     const db = world.client.db(`${world.env.DB_PREFIX}_notifications`);
     await ensureIndexes(db, 365);
@@ -177,7 +177,7 @@ describe("SMTP sender", () => {
     },
   );
 
-  it("a rejection after the message body blames the message, not the address", async () => {
+  it("a rejection after the message body is treated as a fault of the message, not of the address", async () => {
     peer.onMessage = ({ to }) =>
       to === "large@example.com"
         ? { code: 552, text: "5.3.4 Message too big" }
@@ -200,7 +200,7 @@ describe("SMTP sender", () => {
     expect(peer.logins).toEqual(["near"]);
   });
 
-  it("an e-mail is unconfirmed if the server received all of it but did not respond in time", async () => {
+  it("an e-mail's delivery counts as unconfirmed if the server received all of it but did not respond in time", async () => {
     const limit = new AbortController();
     using timeout = jest.spyOn(AbortSignal, "timeout").mockReturnValue(limit.signal);
     peer.isSilent = true;
@@ -237,7 +237,7 @@ describe("SMTP sender", () => {
     expect(error).toBeInstanceOf(ChannelUnavailableError);
   });
 
-  it("an unconfirmed e-mail is retried twice, and one that hit an outage more often", () => {
+  it("an e-mail with unconfirmed delivery is retried only twice, while an outage allows more retries", () => {
     const now = new Date();
     const listDelays = (error) =>
       [1, 2, 3].map((failures) => computeRetry(failures, error, now, now));

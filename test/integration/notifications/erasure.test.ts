@@ -92,7 +92,7 @@ describe("erasing a deleted person's notifications", () => {
     expect(plan).not.toContain("COLLSCAN");
   });
 
-  it("a second cleanup runs after the maximum transaction lifetime, and deletes late notifications", async () => {
+  it("a second cleanup, once all earlier transactions must have ended, deletes notifications that were committed late", async () => {
     const { id: userId } = await createDeletedPerson();
     const job = await jobs().findOne({ kind: "forget", "data.userId": userId } as object);
     const inMs = (job?.dueAt.getTime() ?? 0) - Date.now();

@@ -186,7 +186,7 @@ it("hiding a message blanks its in-app notification, and notifies only its autho
   expect((await of(sent, "in_app"))[0]?.variables).toMatchObject({ text: "" });
 });
 
-it("a comment whose removal event arrives first notifies nobody, while one on a restored post does", async () => {
+it("a comment notifies nobody if its removal event arrives before its creation event; a comment on a restored post notifies", async () => {
   const [reader] = house;
   const { commentId, ...rest } = comment(newId(), newId(), reader.id);
   await handled(await commentBecomes(commentId, rest.postId, reader.id));
@@ -230,7 +230,7 @@ it("a post that expires while its e-mail is queued is not e-mailed", async () =>
   expect(await statuses()).toEqual(["dropped", "sent"]);
 });
 
-it("a resident who has moved out gets neither the digest nor the rest of a broadcast", async () => {
+it("a resident who has moved out gets neither the digest nor the still pending e-mails of a broadcast", async () => {
   const [stays, leaves] = (await publishNewUsers(broker, 2)) as [FakeUser, FakeUser];
   const buildingId = newId();
   await publishMoveIns(broker, [stays, leaves], buildingId);

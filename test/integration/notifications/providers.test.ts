@@ -63,7 +63,7 @@ describe("disabled addresses", () => {
       { meta: { actor } },
     );
 
-  it("an administrator can list them, and restore one address or all disabled since a given time", async () => {
+  it("an administrator can list disabled addresses, and re-enable one of them or all that were disabled since a given time", async () => {
     smtp.onRecipient = () => ({ code: 550, text: "5.1.1 No such user" });
     const [early, late] = [await someone(), await someone()];
     await statusAfter(HOUR_MS, await assign(early), "email");

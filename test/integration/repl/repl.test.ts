@@ -98,7 +98,7 @@ describe("REPL commands", () => {
     );
   });
 
-  it("an operator can discard, restore, dry-run, edit and replay a dead letter, and the audit names them", async () => {
+  it("an operator can discard, restore, dry-run, edit and replay a dead letter, and the audit records the operator's name", async () => {
     expect(await type(`dlq discard ${known.second}`)).toContain("needs --reason");
     expect(await type(`dlq discard ${known.second} --reason 'by mistake'`)).toMatch(
       /status +discarded \(by mistake\)/,
@@ -179,7 +179,7 @@ describe("REPL commands", () => {
     expect(items).toEqual([{ service: "lab", found: 0, republished: 0 }]);
   });
 
-  it("`event` prints an event's history", async () => {
+  it("the command `event` prints an event's history", async () => {
     // Waits, because the replay from an earlier test may still be in progress.
     const text = await waitFor(
       async () => {
@@ -274,11 +274,14 @@ describe("the commands in docs/operators/operations.md", () => {
   });
 
   const others = lines.filter((line) => !checks.includes(line));
-  it.each(others)("the command `%s` exists, with its verb and options", async (line) => {
-    const [name, ...words] = line.replace(/'[^']*'/g, "").split(" ");
-    const help = await type(`${name} --help`);
-    expect(help).toMatch(new RegExp(`Usage:.* ${name} `));
-    const named = words.filter((word) => /^[a-z-]+$/.test(word));
-    expect(help.split(/[^a-z-]+/)).toEqual(expect.arrayContaining(named));
-  });
+  it.each(others)(
+    "the documented command `%s` exists, with its subcommand and options",
+    async (line) => {
+      const [name, ...words] = line.replace(/'[^']*'/g, "").split(" ");
+      const help = await type(`${name} --help`);
+      expect(help).toMatch(new RegExp(`Usage:.* ${name} `));
+      const named = words.filter((word) => /^[a-z-]+$/.test(word));
+      expect(help.split(/[^a-z-]+/)).toEqual(expect.arrayContaining(named));
+    },
+  );
 });

@@ -18,7 +18,7 @@ const { world, broker } = await setUp(async (defer) => {
   return { world, broker };
 });
 
-it("a second cleanup after the maximum transaction lifetime removes a deleted author from late documents", async () => {
+it("a second cleanup removes a deleted author from search documents that were committed after the first cleanup", async () => {
   const userId = newId();
   await publishEvents(broker, "iam", "user.deleted", [{ userId, version: 2 }]);
   const db = broker.backbone.database("search");

@@ -128,7 +128,7 @@ describe("search query plans", () => {
     expect(reads[0]?.keysExamined).toBeLessThanOrEqual(DOCUMENTS / OWNERS + 1);
   });
 
-  it("a hit that is hidden before its text is loaded is left out", async () => {
+  it("a search hit is left out if it gets hidden between the index lookup and the loading of its text", async () => {
     const search = { db, allowed: everywhere, languages: LANGUAGES };
     const hits = (await find(search, "usual")).slice(0, 2);
     const [first, second] = await loadHitTexts(search, hits);

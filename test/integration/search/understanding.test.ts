@@ -49,7 +49,7 @@ function expectDocumentedScore(
 }
 
 it.each(SETS.filter(({ searches }) => searches.length > 0))(
-  "search reaches the documented scores on the $house set",
+  "search reaches the documented quality scores on the test data set $house",
   async ({ house, searches }) => {
     const found: boolean[] = [];
     const empty: boolean[] = [];
@@ -68,7 +68,7 @@ it.each(SETS.filter(({ searches }) => searches.length > 0))(
 );
 
 it.each(SETS)(
-  "rule-based answers reach the documented scores on the $house set",
+  "rule-based answers reach the documented quality scores on the test data set $house",
   async ({ house, questions }) => {
     const asking = askRules(searchIn(house));
     const right: boolean[] = [];

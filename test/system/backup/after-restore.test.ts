@@ -79,7 +79,7 @@ describe("invoice and ticket numbers after a restore", () => {
   });
 });
 
-it("a restore reports which pauses it ended, restored or kept, even after an interrupted restore", async () => {
+it("a restore reports which services it resumed, paused again or left paused, even after an interruption", async () => {
   const { prefix, db, to, settings } = newInstallation();
   const pauses = db("relay").collection(PAUSES);
   const pause = (service: string, more = {}) =>
@@ -125,7 +125,7 @@ it("a restore reports which pauses it ended, restored or kept, even after an int
   expect(output).toMatch(/stays in force.+ ai /);
 });
 
-it("a restore drill reports each problem in the data, and removes its temporary files", async () => {
+it("a trial restore (drill) reports each problem in the data, and removes its temporary files", async () => {
   const { db, to, settings } = newInstallation();
   await db("iam").collection("users").insertOne({ roles: [] });
   await db("tickets").collection("attachments.files").insertOne({ length: 7 });

@@ -97,7 +97,7 @@ describe("backup and restore", () => {
     );
   });
 
-  it("a backup is a consistent snapshot despite concurrent writes, and restores MongoDB's history setting", async () => {
+  it("a backup is a consistent snapshot despite concurrent writes, and resets MongoDB's snapshot history window afterwards", async () => {
     const { prefix, copy, to } = createTargets();
     const admin = client.db("admin");
     const window = async () =>
@@ -151,7 +151,7 @@ describe("backup and restore", () => {
     expect(await canResumeAfter(restored, last, last, new Date())).toBe(true);
   });
 
-  it("--keep deletes the oldest backups and leaves other folders alone", async () => {
+  it("the option `--keep` deletes the oldest backups, and leaves other folders alone", async () => {
     const { prefix, to } = createTargets();
     await db(prefix, "ai").collection("things").insertOne({});
     for (const earlier of ["2020-01-01T00-00-00Z", "2021-01-01T00-00-00Z", "notes"])

@@ -170,7 +170,7 @@ describe("backup and restore errors", () => {
     expect(await things("ai").countDocuments()).toBe(DOCUMENTS);
   });
 
-  it("a killed restore prevents nodes from starting until the next run completes it", async () => {
+  it("after a restore is killed, nodes refuse to start until the restore is run again and completes", async () => {
     const { pid, done } = spawnCommand(settings(), "restore", [
       "--from",
       to,
@@ -230,7 +230,7 @@ describe("backup and restore errors", () => {
       );
   });
 
-  it("rejects a restore time before the first backup, and finds no manifest in an unrelated folder", () => {
+  it("a restore fails for a time before the first backup, and for a folder that contains no backup", () => {
     expect(() => chooseBackup(to, new Date("2020-01-01"))).toThrow(
       /has no backup of 2020-01-01.*the earliest one is/,
     );

@@ -84,7 +84,7 @@ describeInChromium("the operators' console", () => {
     expect(faults).toEqual([]);
   });
 
-  it("the overview keeps one stream open only while visible, and shows the login when the session ends", async () => {
+  it("the overview keeps its event stream open only while the tab is visible, and shows the login when the session ends", async () => {
     const olga = await rest.newPerson(admin, "Olga");
     await rest.ok(
       200,

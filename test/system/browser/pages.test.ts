@@ -112,7 +112,7 @@ describeInChromium("the console and the API references", () => {
       .waitFor();
   });
 
-  it("an observer can view the console, but sees no controls that change anything", async () => {
+  it("a read-only operator (observer) can view the console, but sees no controls that change anything", async () => {
     const eventId = "01980000-0000-7000-8000-0000000000b5";
     await poison(broker, world, eventId);
     const otto = await rest.newPerson(admin, "Otto");

@@ -107,7 +107,7 @@ describe("Kubernetes deployments", () => {
     expect(unknownSetupSettings).toEqual([]);
   });
 
-  it("workloads run without root, a writable image, privileges or a service account token", () => {
+  it("workloads run as non-root and unprivileged, with a read-only file system and no service account token", () => {
     for (const manifest of all.filter(({ kind }) => WORKLOADS.includes(kind))) {
       const { spec } = getPodTemplate(manifest);
       expect(spec).toMatchObject({

@@ -54,7 +54,7 @@ describe("generated Kubernetes secrets", () => {
     expect(hosts.filter((host) => !isCovered(host))).toEqual([]);
   });
 
-  it("--renew creates new server accounts, and keeps SECRETS_KEY and the root login", () => {
+  it("the option `--renew` creates new MongoDB and RabbitMQ accounts, and keeps SECRETS_KEY and the root login", () => {
     const renew = (before: Secret[]): Secret[] => {
       const items = before.map(({ metadata, stringData }) => ({
         metadata,

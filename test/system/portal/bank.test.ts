@@ -16,7 +16,7 @@ const building = `/buildings/${buildingId}`;
 const office = rest.as(manager);
 
 describeInChromium("the bank account in the portal", () => {
-  it("a manager sees a difference to the bank, fixes each cause, and closes the month without warnings", async () => {
+  it("a manager sees that the books differ from the bank's balance, fixes each cause, and closes the month without warnings", async () => {
     await rest.ok(
       200,
       office.patch(`${building}/billing`, { iban: IBAN, currency: "EUR" }),
@@ -90,7 +90,7 @@ describeInChromium("the bank account in the portal", () => {
 });
 
 describeInChromium("a bank account that two buildings share", () => {
-  it("one uploaded file is booked in both buildings, and a payment for both is split", async () => {
+  it("one uploaded statement is booked in both buildings, and a payment that covers both is split between them", async () => {
     const iban = "DE02120300000000202051";
     const post = async (path, body?) => (await rest.as(admin).post(path, body)).body;
     const invoices = [];

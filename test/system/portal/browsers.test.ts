@@ -47,7 +47,7 @@ const countStoredDrafts = (page: Page) =>
   );
 
 describeInChromium("the portal in a browser", () => {
-  it("seven tabs share one event stream, and another tab takes it over when its tab is closed", async () => {
+  it("seven tabs share one event stream, and another tab takes over when the tab that holds the stream is closed", async () => {
     const first = await logIn(manager, TICKET);
     const context = first.context();
     const streams = new Set<Request>();
@@ -121,7 +121,7 @@ describeInChromium("the portal in a browser", () => {
     expect(await countStoredDrafts(page)).toBe(0);
   });
 
-  it("Back closes an open dialog, and a closed dialog leaves no extra history entry", async () => {
+  it("the browser's Back button closes an open dialog, and a closed dialog leaves no extra history entry", async () => {
     const page = await logIn(manager, "/app/menu");
     const dialog = page.getByRole("dialog");
     const back = () => page.evaluate(() => history.back());

@@ -120,7 +120,7 @@ describeInChromium("a manager's work across buildings", () => {
     await sees(page, "+493023125100");
   });
 
-  it("the search collapses merely similar results when a person's name matches, and otherwise shows them", async () => {
+  it("when a search matches a person's name, results that are only spelled similarly are collapsed", async () => {
     await post(`/buildings/${ash.id}/import`, {
       rows: [{ unit: "8", name: "Anna Müller" }],
     });
@@ -142,7 +142,7 @@ describeInChromium("a manager's work across buildings", () => {
     expect(await page.locator("main details").count()).toBe(0);
   });
 
-  it("the start page and the Money page list the same open steps for the month", async () => {
+  it("the start page and the Money page show the same number of bookkeeping tasks for the month", async () => {
     const page = await openDesk("/");
     await link(page, /^To charge: /).waitFor();
     const stepCount = await page
@@ -170,7 +170,7 @@ describeInChromium("a manager's work across buildings", () => {
     expect(text.match(/Owner \d\s+W \d\s+\d \w+ Street/g)).toHaveLength(4);
   });
 
-  it("a manager imports statements for several bank accounts, and matches open transfers in one list", async () => {
+  it("a manager imports statements for several bank accounts, and assigns all unmatched transfers in one list", async () => {
     const page = await openDesk("/money/bank?everywhere=1");
     const entry = (name: string) => [
       { amount: "250.00", day: today, name, text: "Money" },
@@ -234,7 +234,7 @@ describeInChromium("a manager's work across buildings", () => {
     await sees(page, "Nothing is overdue");
   });
 
-  it("an administrator removes a manager from all buildings in one step, including a retired building", async () => {
+  it("an administrator removes a manager from all buildings in one step, including an archived building", async () => {
     const elm = await createBuilding("Elm");
     await post(`/buildings/${elm.id}/retire`, {});
     await post(`/users/${manager.id}/roles`, {

@@ -71,7 +71,7 @@ describeInChromium("a ticket's conversation", () => {
     await look(caretaker, "conversation-staff");
   });
 
-  it("a resident's reply marks the ticket on the staff's desk until staff answer publicly", async () => {
+  it('the staff\'s ticket list shows "Resident has replied" until staff answer with a public comment', async () => {
     const path = await report("The bell is silent");
     const desk = await logIn(manager, "/app/", { viewport: DESK });
     await reply(await logIn(ann, `/app${path}`), "When do you come?");
@@ -87,7 +87,7 @@ describeInChromium("a ticket's conversation", () => {
     await sees(desk, "No ticket fits these filters.");
   });
 
-  it('a danger ticket is listed despite the filter and left out of "Select all"; staff can mark it a false alarm', async () => {
+  it("a ticket that reports a danger is listed whatever the filter, and staff can mark it as a false alarm", async () => {
     const path = await report("It smells strongly of gas");
     const desk = await logIn(carl, "/app/desk?status=resolved");
     await link(desk, "The door sticks").waitFor();

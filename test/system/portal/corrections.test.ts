@@ -22,7 +22,7 @@ async function submit(page: Page, name: string, fields: Record<string, string> =
 }
 
 describeInChromium("a manager's corrections", () => {
-  it("a manager redrafts, discards, issues and cancels a fee run", async () => {
+  it("a manager recreates, discards, issues and cancels a batch of fee invoices", async () => {
     await rest.ok(200, office.patch(`${building}/billing`, { currency: "EUR" }));
     await rest.ok(
       201,

@@ -360,7 +360,7 @@ describeInChromium("everyday work in the portal", () => {
     });
   });
 
-  describe("the staff's ticket desk", () => {
+  describe("the staff's ticket list", () => {
     it("a manager filters, assigns and resolves an urgent ticket, and records a ticket for a caller", async () => {
       const { id } = await report(bob, "No heating at all", { priority: "urgent" });
       await create(await rest.newPerson(admin, "Tom"), "/residencies", { unitId });
@@ -427,7 +427,7 @@ describeInChromium("everyday work in the portal", () => {
       await look(page, "desk");
     });
 
-    it("the desk makes the same requests and shows 25 rows with 100 tickets and with 10,000", async () => {
+    it("the ticket list makes the same requests and shows 25 rows, whether there are 100 tickets or 10,000", async () => {
       const house = await rest.newBuilding(admin, "Tower");
       const first = await report(house.manager, "Tap", { unitId: house.unitId });
       const stored = tickets(world.client.db(`${world.env.DB_PREFIX}_tickets`));
@@ -589,7 +589,7 @@ describeInChromium("everyday work in the portal", () => {
     });
   });
 
-  it("the desk and the start page fit the screen in German and Ukrainian", async () => {
+  it("the ticket list and the start page fit the screen in German and Ukrainian", async () => {
     const { id } = await report(bob, "Die Heizung gluckert");
     await market.ok(200, rest.as(carl).patch("/users/me", { locale: "de" }));
     await market.ok(200, rest.as(bob).patch("/users/me", { locale: "uk" }));

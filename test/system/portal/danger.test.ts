@@ -34,8 +34,8 @@ async function listManagerNotifications(page: Page): Promise<string[]> {
     .map(({ template }) => template);
 }
 
-describeInChromium("a text that sounds like a danger", () => {
-  it('answering "nobody is in danger" sends no alert; the answer resets when the text changes, but survives a reload', async () => {
+describeInChromium("tickets, posts and comments that seem to report a danger", () => {
+  it('no alert is sent if the author answers "nobody is in danger", and editing the text resets that answer', async () => {
     const page = await open("/app/tickets/new");
     await page.locator("[name=title]").fill(GAS);
     await advice(page, "Gashahn").waitFor();
@@ -70,7 +70,7 @@ describeInChromium("a text that sounds like a danger", () => {
     expect(await listManagerNotifications(page)).toContain("danger_alert");
   });
 
-  it("an emergency is sent while the danger check hangs, and the page says when the daily alert limit is reached", async () => {
+  it("an emergency can be sent even while the server's check for dangers hangs", async () => {
     const page = await open("/app/tickets/new");
     await page.route("**/danger-checks", () => {});
     await page.locator("[name=title]").fill("Der Wasserhahn tropft");
@@ -104,7 +104,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await page.getByText("Sounds like “Gas”").waitFor();
   });
 
-  it("a post about a danger can be reported to staff, and a comment raises the ticket again after staff lowered it", async () => {
+  it("a post about a danger can be turned into an urgent ticket, which a later comment can make urgent again", async () => {
     const page = await open("/app/posts/new");
     await page.locator("[name=title]").fill(GAS);
     await page.locator("[name=body]").fill("Im Keller.");
@@ -133,7 +133,7 @@ describeInChromium("a text that sounds like a danger", () => {
     return `/tickets/${(await rest.ok(201, rest.as(reporter).post("/tickets", ticket))).body.id}`;
   }
 
-  it("a comment on a resolved ticket requires an answer, and alerts staff only if the problem is back", async () => {
+  it("a comment on a resolved ticket asks whether the problem is back, and alerts staff only if it is", async () => {
     // Uses a new resident, because Ann has reached her daily limit of alerts.
     const eva = await rest.newPerson(admin, "Eva");
     await rest.moveIn(eva, manager, unitId);
@@ -183,7 +183,7 @@ describeInChromium("a text that sounds like a danger", () => {
     });
   });
 
-  it("a neighbour who confirms a gas leak keeps her ticket merged, and so gets the staff's warning", async () => {
+  it("a duplicate ticket stays merged when its reporter confirms a gas leak, so that she gets the staff's warning", async () => {
     const [main, duplicate] = [
       await report(GAS),
       await report("Seltsamer Geruch im Flur"),
@@ -204,7 +204,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await page.getByRole("log").getByText("Bitte alle raus.").waitFor();
   });
 
-  it("the emergency call button never appears where the category choices were", async () => {
+  it("the emergency call button does not appear where the user was about to tap a category", async () => {
     const page = await open("/app/tickets/new");
     const title = page.locator("[name=title]");
     await title.focus();
@@ -231,7 +231,7 @@ describeInChromium("a text that sounds like a danger", () => {
     ["is answered", { times: 1 }],
     ["gets no answer", {}],
   ])(
-    "a comment that showed danger advice makes a lowered ticket urgent again if the last check %s",
+    "a comment about a danger makes a downgraded ticket urgent again, even if the last check of its text %s",
     async (_, limit) => {
       const path = await report(GAS);
       await rest.ok(200, rest.as(manager).patch(path, { priority: "normal" }));
@@ -248,7 +248,7 @@ describeInChromium("a text that sounds like a danger", () => {
     },
   );
 
-  it("the advice appears below the focused field, high enough to clear a phone's keyboard", async () => {
+  it("the safety advice appears below the focused field, high enough not to be covered by a phone's keyboard", async () => {
     const page = await open("/app/tickets/new");
     for (const name of ["title", "description"]) {
       const field = page.locator(`[name=${name}]`);
@@ -287,7 +287,7 @@ describeInChromium("a text that sounds like a danger", () => {
     },
   );
 
-  it("a follow-up alerts again only if marked as an emergency, and a withdrawal is only a request to staff", async () => {
+  it("a further comment alerts staff again only if its author marks it as an emergency", async () => {
     const ben = await rest.newPerson(admin, "Ben");
     await rest.moveIn(ben, manager, unitId);
     const ticket = { unitId, category: "other", title: "Gas", description: GAS };
@@ -315,7 +315,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await look(page, "danger-withdrawn");
   });
 
-  it("the page scrolls to the advice after a danger comment was sent without a check", async () => {
+  it("the page scrolls to the safety advice if a comment about a danger was sent before its text was checked", async () => {
     const page = await open(`/app${await report("Der Wasserhahn tropft")}`);
     await page.route("**/danger-checks", (route) => route.abort());
     await page.locator("[name=body]").fill(GAS);
@@ -324,7 +324,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await page.waitForFunction(() => scrollY === 0);
   });
 
-  it("danger tickets come first on the desk in any sort order, and are listed on the staff's start page", async () => {
+  it("tickets that report a danger come first in the staff's list in any sort order, and appear on their start page", async () => {
     await report("Das Licht im Flur ist aus");
     const { items } = (await rest.as(manager).get("/tickets?danger=true")).body;
     const page = await logIn(manager);

@@ -64,8 +64,8 @@ async function select(page: Page, ...tickets: Body[]): Promise<void> {
 const exportLines = async (page: Page): Promise<string[]> =>
   (await download(page, "Export")).trim().split("\r\n");
 
-describeInChromium("the staff's desk", () => {
-  it("each tab keeps its own building, and a link without a building redirects to the record's building", async () => {
+describeInChromium("the staff's ticket list and overview", () => {
+  it("each browser tab keeps its own selected building, and a link to a record opens that record's building", async () => {
     const page = await openDesk("/money/bank");
     const buildingPicker = (tab: Page): Locator =>
       tab.getByRole("combobox", { name: "Building" });
@@ -271,7 +271,7 @@ describeInChromium("the staff's desk", () => {
     await photo.waitFor({ state: "detached" });
   });
 
-  it("the desk's views fit the screen in German", async () => {
+  it("the staff's views fit the screen in German", async () => {
     await report("Die Haustür schließt seit Montag nicht mehr richtig");
     await rest.ok(200, rest.as(manager).patch("/users/me", { locale: "de" }));
     const page = await openDesk("/desk?status=all");

@@ -20,7 +20,7 @@ describeInChromium("the help", () => {
     ["en", DESK, "Help", "Bank statements", "your to-do list", "The start page"],
     ["de", PHONE, "Hilfe", "Bankauszüge", "Ihre Aufgabenliste", "Die Startseite"],
   ])(
-    "a manager whose language is %s opens the help at the view's section, sees its pictures and follows its links",
+    "a manager whose language is %s opens the help for the current view, sees its pictures and follows its links",
     async (locale, viewport, help, section, link, linkedSection) => {
       await rest.ok(200, rest.as(manager).patch("/users/me", { locale }));
       const page = await logIn(manager, `/app/b/${buildingId}/money/bank`, { viewport });

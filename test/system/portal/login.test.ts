@@ -40,7 +40,7 @@ describeInChromium("registration and login", () => {
     await page.getByRole("banner").getByText("Lime").waitFor();
   });
 
-  it("a newly joined building appears even if the first responses still reflect the old rights", async () => {
+  it("a newly joined building appears even if the server's first responses don't include it yet", async () => {
     const yara = await rest.newPerson(admin, "Yara");
     const { body: json } = await rest.ok(200, rest.as(yara).get("/buildings"));
     await rest.moveIn(yara, manager, unitId);
@@ -55,7 +55,7 @@ describeInChromium("registration and login", () => {
       .waitFor();
   });
 
-  it("a building that the user has lost disappears even if the first responses still reflect the old rights", async () => {
+  it("a building that the user has lost access to disappears even if the server's first responses still include it", async () => {
     const { body: json } = await rest.ok(200, rest.as(manager).get("/buildings"));
     const page = await logIn(await rest.newPerson(admin, "Xenia"));
     let reads = 0;

@@ -40,7 +40,7 @@ async function press(target) {
 }
 
 describeInChromium("the marketplace", () => {
-  it("a provider applies, is admitted and lists a service; a manager moderates and suspends the provider", async () => {
+  it("a tradesperson applies, is approved and lists a service; a manager moderates the listing and suspends them", async () => {
     const rosa = await rest.newPerson(admin, "Rosa");
     const page = await logIn(rosa, "/app/provider");
     await look(page, "provider-intro");
@@ -265,7 +265,7 @@ describeInChromium("the marketplace", () => {
     expect((await saved).suggestedFilename()).toBe("earnings.pdf");
   });
 
-  it("a manager requests offers for a ticket from two providers, and orders on the building's account", async () => {
+  it("a manager requests offers for a ticket from two tradespeople, and orders one at the building's expense", async () => {
     const sam = await rest.newPerson(admin, "Sam");
     const [{ unitId }] = (await market.ok(200, rest.as(olga).get("/users/me")))
       .memberships;

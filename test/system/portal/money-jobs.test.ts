@@ -111,7 +111,7 @@ describeInChromium("occasional billing tasks", () => {
     await expectAudit("invoice_issued");
   });
 
-  it("a manager sets a garage's own fee, which is invoiced to its owner's postal address", async () => {
+  it("a manager sets an individual fee for a garage, and its invoice goes to the owner's postal address", async () => {
     const [flat] = (await get(`${building}/units`)).items;
     await market.ok(200, rest.as(manager).patch(`/units/${flat.id}`, { share: 100 }));
     const garage = await create(`${building}/units`, { name: "Garage 1" });
@@ -144,7 +144,7 @@ describeInChromium("occasional billing tasks", () => {
     await expectAudit("payer_address_changed");
   });
 
-  it("the portal warns of gaps between statements, of closed days, and of a write-off's limit", async () => {
+  it("the portal warns about gaps between bank statements, dates in a closed period, and the maximum of a write-off", async () => {
     await upload(balance("OPBD", 0), balance("CLBD", 5), entry(5));
     await upload(
       balance("OPBD", 20),
@@ -175,7 +175,7 @@ describeInChromium("occasional billing tasks", () => {
     await dialog.getByText("At most €0.00 can be written off").waitFor();
   });
 
-  it("a manager marks a provider's bill as paid, and pays out a resident's order", async () => {
+  it("a manager marks a tradesperson's bill as paid, and records the payout for a job that a resident ordered", async () => {
     const quote = await market.ok(201, market.request(manager, listing, { buildingId }));
     await market.ok(
       200,

@@ -60,7 +60,7 @@ await setUp(async () => {
 });
 
 describeInChromium("billing decisions in the portal", () => {
-  it("an import asks once which status word means credit, and remembers the answer", async () => {
+  it("an import of opening balances asks which value of the status column means credit, and remembers the answer", async () => {
     const page = await open("/money/payers");
     await link(page, "Import opening balances").click();
     const table = ["unit,balance,status", "B1,150.00,In arrears", "B2,40.00,In credit"];
@@ -93,7 +93,7 @@ describeInChromium("billing decisions in the portal", () => {
     expect((await rest.as(manager).get(`/payer-accounts/${accountId}`)).status).toBe(404);
   });
 
-  it("a fee correction after a sale shows the buyer's manual invoices, and asks about the seller's credit note", async () => {
+  it("correcting fees after a flat's sale shows the buyer's manual invoices, and asks how to treat the seller's credit note", async () => {
     await writeInvoice("Bea Buyer", "Rest of the month");
     const { items } = await callApi("GET", `/invoices?buildingId=${buildingId}`);
     const { id } = items.find(({ buyer }) => buyer.name === "Sam Seller");
@@ -133,7 +133,7 @@ describeInChromium("billing decisions in the portal", () => {
     ]);
   });
 
-  it("a correction does not warn of uncharged days when a credit note covers the seller's days", async () => {
+  it("correcting fees after a flat's sale does not warn of unbilled days if the seller already has a credit note for them", async () => {
     const { id: accountId } = await findAccount("Sam");
     const [{ id }] = (
       await callApi("GET", `/invoices?accountId=${accountId}&status=issued`)
@@ -178,7 +178,7 @@ describeInChromium("billing decisions in the portal", () => {
     expect(await findAccount("Anne")).toMatchObject({ name: "Anne Oak" });
   });
 
-  it("a manager confirms a transfer that the upgrade marked as doubtful", async () => {
+  it("a manager confirms the matching of a bank transfer that an upgrade has marked for review", async () => {
     const { number } = await writeInvoice("Stan Order", "Garage");
     const entry = {
       amount: "90.00",

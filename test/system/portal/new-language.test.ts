@@ -48,7 +48,7 @@ const { copy, newPage } = await setUp(async (defer) => {
 const node = async (...args: string[]) =>
   (await promisify(execFile)(process.execPath, args, { cwd: copy })).stdout;
 
-it("a new language is accepted by the API, and used in e-mails and PDFs", async () => {
+it("a newly added translation is accepted by the API, and used in e-mails and PDFs", async () => {
   const program = `
     import { LanguageSchema } from "./services/billing/invoices/schemas.ts";
     import { renderStatement } from "./services/billing/payouts/statement.ts";
@@ -65,7 +65,7 @@ it("a new language is accepted by the API, and used in e-mails and PDFs", async 
 });
 
 describeInChromium("the portal", () => {
-  it("the portal uses a new language, and loads another language only when it is chosen", async () => {
+  it("the portal uses a newly added translation, and downloads other languages only when they are chosen", async () => {
     await node("scripts/build-portal.ts");
     const page = await newPage({ locale: "eo", serviceWorkers: "block" });
     const loaded = new Set<string>();

@@ -147,7 +147,7 @@ describeInChromium("a manager's office tasks", () => {
     ]);
   });
 
-  it("a manager announces to one staircase, and sees who is reached and who is not", async () => {
+  it("a manager sends an announcement to the flats of one staircase, and sees who is reached and who is not", async () => {
     const page = await open(manager, "/posts/announce");
     await sees(page, "Not reached: 24");
     await fill(page.getByRole("main"), {
@@ -209,7 +209,7 @@ describeInChromium("an administrator's tasks", () => {
     await rest.ok(200, rest.post("/auth/login", { email, password }));
   });
 
-  it("an administrator appoints managers, and removes them with a handover", async () => {
+  it("an administrator appoints managers, and removes them while handing their work to a successor", async () => {
     const page = await open(admin, "/admin/users");
     for (const name of ["Olga", "Carl"]) {
       await openMenuEntry(page, "Users");
@@ -269,7 +269,7 @@ describeInChromium("an administrator's tasks", () => {
     expect(await other.getByText("The server reports").count()).toBe(0);
   });
 
-  it("the office views fit the screen in German", async () => {
+  it("the management views fit the screen in German", async () => {
     await rest.ok(200, rest.as(admin).patch("/users/me", { locale: "de" }));
     const page = await open(admin, "/");
     for (const [name, path, text] of [

@@ -10,7 +10,7 @@ const building = `/buildings/${buildingId}`;
 const post = async (path, body) => (await rest.ok(201, office.post(path, body))).body;
 
 describeInChromium("a tenant with the same name as the owner", () => {
-  it("the tenant gets access to the owner's account only when a manager links it, and the link can be undone", async () => {
+  it("the tenant can see the owner's payer account only if a manager links them to it, and the link can be undone", async () => {
     await rest.ok(200, office.patch(`${building}/billing`, { currency: "EUR" }));
     await post(`/units/${unitId}/contacts`, { name: "Nora", relation: "owner" });
     const { id } = await post(`${building}/payer-accounts`, { name: "Nora", unitId });
@@ -59,7 +59,7 @@ describeInChromium("a tenant with the same name as the owner", () => {
 });
 
 describeInChromium("a payer account that was split by a name correction", () => {
-  it("a manager merges the split accounts, and then corrects one period to the plan's new amount", async () => {
+  it("a manager merges the two payer accounts, and then corrects one month's invoice to the changed fee", async () => {
     await rest.ok(200, office.patch(`${building}/billing`, { currency: "EUR" }));
     const flat = await post(`${building}/units`, { name: "A2" });
     const anna = { name: "Anna Meier", relation: "tenant" };

@@ -198,7 +198,7 @@ describeInChromium("payments in the portal", () => {
     await look(page, "invoices");
   });
 
-  it('a "succeeded" return URL does not count as payment, and a failed debit leaves the invoice open', async () => {
+  it('opening the return URL with the status "succeeded" does not mark an invoice as paid, and neither does a failed debit', async () => {
     const cleo = await house.moveIn("Cleo");
     const { id } = await charge(cleo, "Parking", 3_000);
     const page = await logIn(cleo, `/app/invoices/${id}`);
@@ -222,7 +222,7 @@ describeInChromium("payments in the portal", () => {
     await page.getByText("€30.00 to pay").waitFor();
   });
 
-  it("the provider's return URL defaults to the payment's page in the portal", async () => {
+  it("by default, the payment provider sends the payer back to the payment's page in the portal", async () => {
     const dan = await house.moveIn("Dan");
     const { id } = await charge(dan, "Cellar", 2_000);
     const payment = (await rest.as(dan).post(`/invoices/${id}/pay`)).body;

@@ -106,7 +106,7 @@ describeInChromium("adding people to a building", () => {
     await office.getByRole("heading", { name: "W 3" }).waitFor();
   });
 
-  it("a newcomer finds the building and is confirmed, and the manager records a move-out in the past", async () => {
+  it("a newcomer finds the building and is confirmed as a resident, and the manager records a backdated move-out", async () => {
     const nina = await rest.newPerson(admin, "Nina");
     const page = await logIn(nina, "/app/people");
     await link(page, "Join").click();
@@ -148,7 +148,7 @@ describeInChromium("adding people to a building", () => {
     });
   });
 
-  it("a user whose claim is rejected sees the reason", async () => {
+  it("a user whose request to join a flat is rejected sees the reason", async () => {
     const rolf = await rest.newPerson(admin, "Rolf");
     const { id } = (await rest.ok(201, rest.as(rolf).post("/residencies", { unitId })))
       .body;
@@ -162,7 +162,7 @@ describeInChromium("adding people to a building", () => {
     await look(page, "claim-rejected");
   });
 
-  it("a listed contact accepts the offered flat, and sees the management's contact details", async () => {
+  it("a user on a flat's contact list accepts the offer to join it, and sees the management's contact details", async () => {
     const office = await logIn(manager, `/app${building}`, { viewport: DESK });
     await office.waitForURL("**/buildings");
     await button(office, "Edit").click();

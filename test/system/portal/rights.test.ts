@@ -24,7 +24,7 @@ const setLocale = (person, locale) =>
   rest.ok(200, rest.as(person).patch("/users/me", { locale }));
 
 describeInChromium("deleted accounts and changed roles", () => {
-  it("an owner who deletes her account is told that fees remain, and the manager is told to send letters", async () => {
+  it("an owner who deletes her account is told that she still owes fees, and the manager is told to bill her by letter", async () => {
     const ida = await rest.newPerson(admin, "Ida");
     await post(manager, `/units/${unitId}/contacts`, {
       name: "Ida Winter",
@@ -70,7 +70,7 @@ describeInChromium("deleted accounts and changed roles", () => {
     await setLocale(manager, "en");
   });
 
-  it("a manager accepts an offer that a former manager requested, and a tradesperson has no link to the posts", async () => {
+  it("a manager can accept a tradesperson's offer that a former manager had requested", async () => {
     await rest.ok(
       200,
       rest.as(manager).patch(`${building}/billing`, { currency: "EUR" }),

@@ -198,7 +198,7 @@ describeInChromium("room bookings", () => {
     );
   });
 
-  it("staff who book for a resident see the payment deadline, and a long room name fits the week view", async () => {
+  it("staff who book for a resident see the payment deadline", async () => {
     const name = "Mehrgenerationengemeinschaftsraum";
     const { id } = await newRoom(name, { price: 600, currency: "EUR" });
     for (const person of ["Abe", "Zoe"]) await newResident(person);
@@ -224,7 +224,7 @@ describeInChromium("room bookings", () => {
     expect((await office.locator("thead").boundingBox()).y).toBeGreaterThanOrEqual(0);
   });
 
-  it("staff book for a resident from the week view, and the resident finishes early", async () => {
+  it("staff book a room for a resident from the week view, and the resident ends the booking early", async () => {
     const room = await newRoom("Gym");
     const fay = await newResident("Fay");
     const office = await logIn(manager, "/app/rooms", { viewport: DESK });

@@ -24,7 +24,7 @@ const press = (page, name) =>
   page.getByRole("button", { name, exact: true }).last().click();
 
 describeInChromium("documents, search and settings", () => {
-  it("a manager adds a document; a resident finds it, gets an answer and downloads it", async () => {
+  it("a manager adds a document; a resident finds it, gets an answer to a question about it, and downloads it", async () => {
     const office = await logIn(manager, "/app/documents", { viewport: DESK });
     await office.getByText("There are no documents yet.").waitFor();
     await press(office, "Add a document");
@@ -57,7 +57,7 @@ describeInChromium("documents, search and settings", () => {
     expect(await page.getByRole("button", { name: "Delete" }).count()).toBe(0);
   });
 
-  it("a resident's picture replaces her initials for neighbours, and each list loads its pictures in one request", async () => {
+  it("neighbours see a resident's profile picture instead of her initials, and a list loads all pictures in one request", async () => {
     const [eva, finn] = [await newResident("Eva"), await newResident("Finn")];
     const evasPage = await logIn(eva, "/app/settings");
     await evasPage

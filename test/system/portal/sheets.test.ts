@@ -13,7 +13,7 @@ const office = rest.as(manager);
 const CSV = { "content-type": "text/csv" };
 
 describeInChromium("importing amounts from spreadsheets", () => {
-  it("balances and fees are previewed, imported and audited, and a conflicting transfer shows the reasons", async () => {
+  it("a manager previews and imports opening balances and fees from spreadsheets", async () => {
     await rest.ok(
       200,
       office.patch(`${building}/billing`, { iban: IBAN, currency: "EUR" }),

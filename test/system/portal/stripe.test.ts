@@ -118,7 +118,7 @@ describeInChromium("paying with Stripe", () => {
     ["pk_test_1", true],
     ["", false],
   ])(
-    "with only the publishable key %j, the content security policy allows Stripe's script and Link: %s",
+    "with only the publishable key %j configured, the content security policy allows Stripe.js and Stripe Link: %s",
     async (key, isAllowed) => {
       const pages = new Map(
         portalPages({

@@ -36,7 +36,7 @@ describeInChromium("thread summaries", () => {
     },
   );
 
-  it("a comment on a merged duplicate hides the main ticket's summary, and the search finds the duplicate by number", async () => {
+  it("a ticket's summary is hidden after a new comment on one of its merged duplicates", async () => {
     const create = async (path: string, sent: object) =>
       (await rest.ok(201, rest.as(manager).post(path, sent))).body;
     const report = () =>

@@ -187,7 +187,7 @@ describe("concurrent bookings from three processes", () => {
     await expectConsistentClaims([resourceId]);
   });
 
-  it("2,000 random bookings, moves and cancellations leave no overlap and no orphan claim", async () => {
+  it("2,000 random bookings, moves and cancellations leave no overlap, and no slot reserved without a booking", async () => {
     const resourceIds = await Promise.all([
       newResource(),
       newResource({ bufferBeforeMinutes: 15, bufferAfterMinutes: 30 }),

@@ -58,7 +58,7 @@ it("a node loads all its services from the compile cache that the image's build 
   expect(files.filter((file) => !accepted.includes(file))).toEqual([]);
 });
 
-it("after a node is killed in its first run, the next node reuses its compile cache and recreates dropped indexes", async () => {
+it("a node that is killed during its first run leaves a compile cache that the next node reuses", async () => {
   const folder = await mkdtemp(join(tmpdir(), "residents-cache-"));
   defer(() => rm(folder, { recursive: true }));
   const world = await createWorld();

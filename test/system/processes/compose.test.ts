@@ -73,7 +73,7 @@ function readServices(...lines: string[]): Record<string, Service> {
   return JSON.parse(json.replaceAll("$$", "$")).services;
 }
 
-it("all containers but `setup` restart, only `setup` builds, and every log has a size limit", () => {
+it("every container except `setup` restarts automatically, only `setup` builds the image, and every log has a size limit", () => {
   const services = Object.entries(readServices(TLS, BACKUP, `PUBLIC_URL=${SITE}`));
   const findNames = (fits: (service: Service) => unknown): string[] =>
     services.filter(([, service]) => fits(service)).map(([name]) => name);
@@ -99,7 +99,7 @@ it("plain HTTP listens on loopback unless HTTP_LISTEN is set", () => {
   ]);
 });
 
-it("nodes get passwords with special characters intact, get no root password, and need no ADMIN_PASSWORD", () => {
+it("nodes receive passwords with special characters unchanged, but never the root password", () => {
   const { gateway, relay, domains, reactions } = readServices();
   for (const { environment } of [gateway, relay, domains, reactions]) {
     const { MONGO_URL, AMQP_URL, TRANSPORTER_URL } = readEnv(environment);
@@ -134,7 +134,7 @@ it("the TLS setup requires PUBLIC_URL, and its Caddyfile equals the one that `re
   );
 });
 
-it("`setup`, a node and `backup` log in to MongoDB, and a missed nightly backup runs at the next start", async () => {
+it("the containers can log in to MongoDB, and a missed nightly backup runs at the next start", async () => {
   const { setup, domains, backup, mongo } = readServices(BACKUP, "BACKUP_KEEP=1");
   const cwd = await buildImage(defer);
   const server = await startMongod({ dataDir: folder, binDir: BIN_DIR, port: 28_450 });

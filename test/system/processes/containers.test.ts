@@ -74,7 +74,7 @@ describe("containers", () => {
     await client.close();
   });
 
-  it("users.mjs can be run a second time, and names a missing setting", async () => {
+  it("the account setup script `users.mjs` can be run twice, and reports a missing setting by name", async () => {
     const { stdout } = await makeUsers({ ...rootUrls(), ...vhosts, ...passwords });
     expect(stdout).toContain(`RabbitMQ: user residents-${prefix}e on vhost ${prefix}e`);
     expect(stdout).toContain(`MongoDB: user ${prefix}-relay`);
@@ -141,7 +141,7 @@ describe("containers", () => {
     );
   });
 
-  it("two containers with these accounts form one cluster that passes requests, events and files", async () => {
+  it("two containers that use the created accounts form one cluster, and exchange requests, events and files", async () => {
     const port = await findFreePort(3_400);
     const amqp = new URL(testServers().amqpUrl);
     const url = (vhost: string): string =>
@@ -239,7 +239,7 @@ describe("docker-compose.yml and Dockerfile", () => {
     expect(compose).toContain("replicas: 2");
   });
 
-  it("Compose and Kubernetes use the latest MongoDB and RabbitMQ versions that `doctor` knows", () => {
+  it("Compose and Kubernetes use the latest MongoDB and RabbitMQ versions that the command `doctor` supports", () => {
     const manifests = ["mongodb", "rabbitmq"].map((name) =>
       readFileSync(join(ROOT, `deploy/kubernetes/production/${name}.yaml`), "utf8"),
     );

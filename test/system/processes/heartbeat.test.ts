@@ -26,7 +26,7 @@ const world = await setUp(async (defer) => {
 });
 
 describe("connections to RabbitMQ", () => {
-  it("the events, consumers and transporter connections each negotiate a 4-second heartbeat", async () => {
+  it("each of a node's connections (for publishing, consuming and the transporter) negotiates a 4-second heartbeat", async () => {
     const vhost = new URL(world.env.AMQP_URL).pathname.slice(1);
     const nodeConnections = await waitFor(
       async () => {

@@ -100,7 +100,7 @@ describe("invoice numbers", () => {
   );
 
   it(
-    "the numbers have no gap when a process is killed during a run and another process finishes it",
+    "the numbers have no gap when a process is killed while issuing a batch of invoices, and another one finishes it",
     async () => {
       const { buildingId, runId } = await seed(150);
       const first = start(buildingId, "run", runId);

@@ -35,7 +35,7 @@ function start(then: string): { child: ChildProcess; said: () => string } {
   return { child, said: () => text };
 }
 
-describe("the loop guard", () => {
+describe("the guard against a blocked event loop", () => {
   // Kills leftover children, because a child in an endless loop would never exit.
   afterEach(() => {
     for (const child of children) child.kill("SIGKILL");

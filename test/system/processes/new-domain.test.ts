@@ -173,7 +173,7 @@ describe("npm run new:domain", () => {
     );
   });
 
-  it("the generated service test passes, including the test that the recipes add", async () => {
+  it("the generated service's tests pass, including the test that docs/contributors/recipes.md adds", async () => {
     // The copy finds the servers through the environment.
     useServers(testServers());
     const report = await node(
@@ -198,7 +198,7 @@ describe("npm run new:domain", () => {
       ).rejects.toThrow(reason);
   });
 
-  describe("the running domain", () => {
+  describe("the generated service at run time", () => {
     it("the domain serves REST requests, publishes its events and consumes those of other services", async () => {
       const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
       const ann = await rest.newPerson(admin, "Ann");
@@ -318,7 +318,7 @@ describe("the recipes in docs/contributors/recipes.md", () => {
     });
   });
 
-  it("a new notification rule notifies the parcel's owner", async () => {
+  it("a new notification rule notifies the owner of a parcel in the example domain", async () => {
     const { api } = await newParcel("Pine");
     const find = async () =>
       (await api.get("/notifications")).body.items.find(
@@ -357,7 +357,7 @@ describe("the recipes in docs/contributors/recipes.md", () => {
     });
   });
 
-  it("the new event and channel are written to the released contracts", async () => {
+  it("the new event and notification channel are added to the record of released contracts", async () => {
     await node(copy, "scripts/docs/generate-docs.ts", "--contracts");
     const released = (event: string) =>
       readFileSync(join(copy, `test/released/events/${event}.json`), "utf8");

@@ -28,7 +28,7 @@ describe("a transaction whose process was killed", () => {
     await client.close();
   });
 
-  it("the first transaction that conflicts with the orphaned one aborts it and commits", async () => {
+  it("the next transaction that conflicts with the dead process's transaction aborts it, and then commits", async () => {
     const child = spawn(process.execPath, [
       "--input-type=module",
       "-e",

@@ -45,7 +45,7 @@ describe("export and erasure of a person's data", () => {
     expect(services.analytics.events.length).toBeGreaterThan(5);
   });
 
-  it("only the name on the flat's list remains, and a manager can erase that too", async () => {
+  it("after the account's deletion, the person's name remains only in the flat's contact list, where a manager can erase it", async () => {
     expect(await found(own)).toEqual(["residency.contacts: the new name"]);
     const office = node.rest.as(home.manager);
     const { body } = await office.get(

@@ -45,7 +45,7 @@ const world = await setUp(async (defer) => {
 });
 
 describe("the relay's memory limit", () => {
-  it("the relay publishes 600 maximum-size events from the sweep and 600 from the change stream without being killed", async () => {
+  it("the relay stays within its memory limit while publishing 600 backlogged and 600 new events of maximum size", async () => {
     const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
     await ensureBackboneIndexes(db, getRetentionSettings(world.env));
     const outbox = db.collection<OutboxRow>(OUTBOX);

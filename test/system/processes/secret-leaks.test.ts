@@ -169,7 +169,7 @@ describe("leaks of secrets", () => {
     expect(findSecrets(JSON.stringify(refusals.map(({ body }) => body)))).toEqual([]);
   });
 
-  it("no database contains a secret, except the stored comment and the token in the embedded mailbox", async () => {
+  it("no database contains a secret, except in a comment that a user wrote and in e-mails in the built-in mailbox", async () => {
     const databases = await listDatabases(world.client, world.env.DB_PREFIX);
     const found: string[] = [];
     for (const db of databases)

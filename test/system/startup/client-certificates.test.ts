@@ -68,7 +68,7 @@ describe("servers that require TLS client certificates", () => {
     );
   });
 
-  it("a node reconnects without a restart after the authority and all certificates are replaced", async () => {
+  it("a node reconnects without a restart after the certificate authority and all certificates are replaced", async () => {
     makeCertificates(dir, ["server", "node"]);
     for (const end of ends) end.restart();
     await waitFor(() => ends.every(({ isUsed }) => isUsed), {

@@ -17,7 +17,7 @@ it("the start fails if SERVICES names only disabled services", async () => {
   expect(started.output()).toMatch(/SERVICES names only ai, .+; remedy/);
 });
 
-it("each machine starts its SERVICES under its NODE_ID, and waits for the others", async () => {
+it("each machine starts the services listed in SERVICES under its own NODE_ID, and waits for the other machines", async () => {
   const vhost = await createVhost();
   defer(() => vhost.dispose());
   const shared = {

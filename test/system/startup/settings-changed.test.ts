@@ -70,7 +70,7 @@ describe("a restart with changed settings", () => {
     expect(await readTtlSeconds("analytics", "events")).toEqual([91 * DAY_S]);
   });
 
-  it("makeIndexes changes an index's TTL, adds a new index, and leaves the others unchanged", async () => {
+  it("`makeIndexes` changes an index's TTL, adds a new index, and leaves the other indexes unchanged", async () => {
     const collection: Collection = world.client
       .db(`${world.env.DB_PREFIX}_index`)
       .collection("things");

@@ -55,7 +55,7 @@ describe("TLS with a private certificate authority", () => {
   const mongo = (query = ""): string =>
     `mongodb://127.0.0.1:${mongoPort}/?directConnection=true&tls=true${query}`;
 
-  it("the event connection uses TLS, and skips a listed host that is down", async () => {
+  it("the RabbitMQ connection for events uses TLS, and skips a listed host that is down", async () => {
     const connection = new EventConnection({
       url: amqps(`127.0.0.1:1,127.0.0.1:${rabbitPort}`, `?cacertfile=${ca()}`),
       name: "tls",
@@ -101,7 +101,7 @@ describe("TLS with a private certificate authority", () => {
   const unknownAuthorityError =
     /The certificate of the server at (\w+) was issued by an unknown authority.*remedy: /;
 
-  it("the startup checks fail with a remedy when the certificate's authority is unknown", async () => {
+  it("the startup checks fail and explain the fix when the certificate authority is unknown", async () => {
     const url = amqps(`127.0.0.1:${rabbitPort}`);
     await expect(checkRabbit(url)).rejects.toThrow(unknownAuthorityError);
     await expect(checkMongo(mongo())).rejects.toThrow(unknownAuthorityError);
@@ -110,7 +110,7 @@ describe("TLS with a private certificate authority", () => {
     await client.close();
   });
 
-  it("the startup check fails with a remedy when the host name does not match or the port has no TLS", async () => {
+  it("the startup check fails and explains the fix when the host name does not match or the port has no TLS", async () => {
     const other = good().replace("127.0.0.1", "localhost");
     await expect(checkRabbit(other)).rejects.toThrow(
       /does not contain the host name.*remedy: use a host name from the certificate in AMQP_URL/,
@@ -121,7 +121,7 @@ describe("TLS with a private certificate authority", () => {
     );
   });
 
-  it("an unknown authority makes `npm start` and standalone nodes exit, naming the affected setting", async () => {
+  it("an unknown certificate authority makes `npm start` and standalone nodes exit, naming the affected setting", async () => {
     const bad = amqps(`127.0.0.1:${rabbitPort}`);
     const file = join(dir, "transporter-url");
     writeFileSync(file, `${bad}\n`);

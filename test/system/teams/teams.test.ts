@@ -83,7 +83,7 @@ const next = (): Promise<Body> =>
     return { ...message, event: JSON.parse(String((message as Body).content)) };
   });
 
-describe("a team's RabbitMQ account", () => {
+describe("the RabbitMQ account of an external developer team", () => {
   it.each<[string, (channel: ConfirmChannel) => Promise<unknown>]>([
     ["read another queue", (channel) => channel.get("billing.q")],
     ["read other dead letters", (channel) => channel.consume("billing.dlq", () => {})],
@@ -144,18 +144,18 @@ describe("a team's RabbitMQ account", () => {
   });
 });
 
-describe("a team on a RabbitMQ with several hosts", () => {
+describe("an external team on a RabbitMQ cluster with several hosts", () => {
   const readUrls = (output) =>
     [/AMQP_URL=(\S+)/, /AMQP_URLS=(\S+)/].map((line) => line.exec(output)?.[1]);
 
-  it("the command prints no AMQP_URLS when there is only one host", async () => {
+  it("`npm run team` prints no AMQP_URLS when there is only one host", async () => {
     expect(readUrls(await command(["single", "--publishes=single.*"]))).toEqual([
       expect.any(String),
       undefined,
     ]);
   });
 
-  it("doctor reports an unread team queue until the example consumes it, even with the first host down", async () => {
+  it("the command `doctor` reports a team's queue that nobody reads until a consumer starts, even if the first host is down", async () => {
     // This host closes every connection immediately.
     const broken = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
     await once(broken, "listening");
@@ -284,7 +284,7 @@ describe("operating other teams' services", () => {
     return waitForDeadLetter(`${team}:${event.eventId}`);
   };
 
-  it("a team's queues appear in the queue list and the metrics, and AsyncAPI names the vhost", async () => {
+  it("a team's queues appear in the queue list and the metrics, and the AsyncAPI document names the vhost", async () => {
     await createDeadLetter("crm", crm, envelope("visit.missed"));
     const { items } = await read("/ops/queues");
     expect(items.filter(({ name }: Body) => name.startsWith("crm."))).toHaveLength(6);
