@@ -110,10 +110,8 @@ async function retryRephrased(
  */
 function interleavePassages(searches: readonly SearchedQuestion[]): Source[] {
   const interleaved = searches
-    .flatMap(({ passages }) =>
-      passages.map((passage, rank) => ({ passage, place: rank })),
-    )
-    .sort((a, b) => a.place - b.place)
+    .flatMap(({ passages }) => passages.map((passage, rank) => ({ passage, rank })))
+    .sort((a, b) => a.rank - b.rank)
     .map(({ passage }) => passage);
   return interleaved
     .filter(

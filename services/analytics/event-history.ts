@@ -16,7 +16,7 @@ type State = ConsumerHistory["state"];
 export interface EventRecords {
   eventId: string;
   /** The event's entry in the event log, or null if it has none. */
-  logged: EventDoc | null;
+  logEntry: EventDoc | null;
   traces: readonly EventTrace[];
   /** The names of the services that did not respond when they were asked about the event. */
   unavailable: readonly string[];
@@ -27,7 +27,7 @@ export interface EventRecords {
  * neither the event log nor any service knows the event.
  */
 export function buildEventHistory(
-  { eventId, logged: logEntry, traces, unavailable }: EventRecords,
+  { eventId, logEntry, traces, unavailable }: EventRecords,
   contracts: readonly Contract[],
 ): EventHistory | null {
   const original = findOriginal(traces, eventId);

@@ -20,7 +20,7 @@ export default domain(community, {
       "contentId",
     ]);
   },
-  deps: ({ backbone: { env } }) => ({ isLimited: env.RATE_LIMIT_PER_MINUTE > 0 }),
+  deps: ({ backbone: { env } }) => ({ hasWritingLimits: env.RATE_LIMIT_PER_MINUTE > 0 }),
   jobs: [postTimerJob, dropFileJob],
   actions,
   handlers: {

@@ -1,7 +1,7 @@
 /** The dependencies that the community service passes to its actions and handlers. */
 export interface CommunityDeps {
   /** Whether the limits on writing posts, comments and messages apply. `RATE_LIMIT_PER_MINUTE=0` turns them off. */
-  isLimited: boolean;
+  hasWritingLimits: boolean;
 }
 
 declare module "#shared/contract" {

@@ -12,15 +12,15 @@ export interface IamDeps {
    * Returns the signing keys, and the helpers that sign tokens and encrypt secrets. They are loaded on first use, and
    * then cached.
    */
-  secrets: () => Promise<{ keys: Keyring; tokens: Tokens; sealer: SecretCipher }>;
+  loadSecrets: () => Promise<{ keys: Keyring; tokens: Tokens; sealer: SecretCipher }>;
   cache: ActorCache;
   /**
    * Tells every node, including this one, to drop a user's cached permissions. Delivery to other nodes is not
    * guaranteed.
    */
-  sessionChanged: (userId: string) => void;
+  invalidateActorCache: (userId: string) => void;
   /** Tells every node to reload the keys that sign tokens. */
-  keysChanged: () => void;
+  broadcastKeysChanged: () => void;
   /** The lifetime of an access token. */
   ttlSeconds: number;
   /** If true, the roles of managers, observers and administrators take effect only if the account has a second factor. */
@@ -40,7 +40,7 @@ export const KEYS_CHANGED = "iam.keys.changed";
 
 export function createDeps(broker: ServiceBroker): IamDeps {
   const { backbone } = broker;
-  let loading: ReturnType<IamDeps["secrets"]> | undefined;
+  let loading: ReturnType<IamDeps["loadSecrets"]> | undefined;
   const load = async () => {
     const keys = await Keyring.load(
       backbone.database("iam"),
@@ -53,7 +53,7 @@ export function createDeps(broker: ServiceBroker): IamDeps {
   };
   const cache = new ActorCache();
   return {
-    secrets: () => {
+    loadSecrets: () => {
       loading ??= load().catch((error: unknown) => {
         loading = undefined;
         throw error;
@@ -61,11 +61,11 @@ export function createDeps(broker: ServiceBroker): IamDeps {
       return loading;
     },
     cache,
-    sessionChanged: (userId) => {
+    invalidateActorCache: (userId) => {
       cache.drop(userId);
       void broker.broadcast(SESSION_CHANGED, { userId });
     },
-    keysChanged: () => {
+    broadcastKeysChanged: () => {
       // Clears this node's cache without waiting for the broadcast, so that tokens signed with a revoked key are
       // already rejected when the response is sent.
       cache.clear();

@@ -21,7 +21,7 @@ export default domain(iam, {
   prepare: ensureFirstAdmin,
   deps: createDeps,
   broadcasts: {
-    async [KEYS_CHANGED]({ secrets: loadSecrets, cache }) {
+    async [KEYS_CHANGED]({ loadSecrets, cache }) {
       const { keys } = await loadSecrets();
       await keys.reload();
       // Clears the cached tokens, because the key that signed them may have been revoked.

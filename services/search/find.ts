@@ -103,7 +103,7 @@ export async function find(search: Search, query: string): Promise<Ranked<Candid
 export async function findForQuestion(
   search: Search,
   question: string,
-): Promise<{ asked: ExpandedWord[]; found: Ranked<Candidate>[] }> {
+): Promise<{ questionWords: ExpandedWord[]; hits: Ranked<Candidate>[] }> {
   const generation = (await readIndex(search.db)).live;
   const narrowQuery = await expandWords(
     search,
@@ -124,8 +124,8 @@ export async function findForQuestion(
     ({ kind }) => !kind,
   );
   return {
-    asked: expandedQuery,
-    found: rankCandidates(
+    questionWords: expandedQuery,
+    hits: rankCandidates(
       await findWithAnyWord(search, generation, expandedQuery),
       expandedQuery,
     ),
@@ -372,12 +372,12 @@ async function sortByRarity(
         filters.map((filter) => loadSample(terms, filter)),
       );
       return {
-        one: queryWord,
-        newest: Math.max(...sampleDocs.map((doc) => doc?.at.getTime() ?? 0)),
+        queryWord,
+        sampleTime: Math.max(...sampleDocs.map((doc) => doc?.at.getTime() ?? 0)),
       };
     }),
   );
   return samples
-    .sort((a, b) => a.newest - b.newest)
-    .map(({ one: queryWord }) => queryWord);
+    .sort((a, b) => a.sampleTime - b.sampleTime)
+    .map(({ queryWord }) => queryWord);
 }

@@ -13,7 +13,7 @@ export async function findPassages(
   question: string,
   limit: number,
 ): Promise<ResultOf<"search.passages">> {
-  const { asked: questionWords, found: hits } = await findForQuestion(search, question);
+  const { questionWords, hits } = await findForQuestion(search, question);
   const listWords = (kind: ExpandedWord["kind"]): string[] =>
     questionWords.filter((queryWord) => queryWord.kind === kind).map(({ word }) => word);
   return {

@@ -58,16 +58,14 @@ export async function addWords(
       [buildingId, ALL_BUILDINGS].flatMap((building) =>
         words
           .filter(isExpandable)
-          .map(
-            (word) => [buildWordId(building, word), { where: building, word }] as const,
-          ),
+          .map((word) => [buildWordId(building, word), { building, word }] as const),
       ),
     ),
   );
   for (const existingId of await collection.idsAmong([...missingWords.keys()]))
     missingWords.delete(existingId);
   collection.later.insertMany(
-    [...missingWords.values()].map(({ where: building, word }) =>
+    [...missingWords.values()].map(({ building, word }) =>
       wordDoc(building, word, languages),
     ),
   );

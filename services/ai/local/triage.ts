@@ -82,7 +82,7 @@ export function triage(text: string): Triage {
     };
   }
   const because = [
-    ...new Set([...urgency.found, ...keywords, ...highPriorityWords]),
+    ...new Set([...urgency.matchedWords, ...keywords, ...highPriorityWords]),
   ].slice(0, MAX_REASON_WORDS);
   // An urgent problem, such as a gas leak, usually determines the category. If the problem's category is only "other",
   // the classifier's category is used, except that an urgent ticket is never categorised as "cleaning".
@@ -114,12 +114,15 @@ export const withDanger = (triageResult: Triage, danger: Danger): Triage => ({
 interface Urgency {
   category: string;
   /** The words of the text that show that the ticket is urgent. */
-  found: string[];
+  matchedWords: string[];
 }
 
 function toDangerUrgency([danger]: readonly RecognisedDanger[]): Urgency | undefined {
   return (
-    danger && { category: words.DANGER_CATEGORIES[danger.kind], found: danger.keywords }
+    danger && {
+      category: words.DANGER_CATEGORIES[danger.kind],
+      matchedWords: danger.keywords,
+    }
   );
 }
 
@@ -130,7 +133,7 @@ function findUrgency(normalisedText: NormalisedText): Urgency | undefined {
       requiredContext ? findPhrases(normalisedText, requiredContext) : [],
     ];
     if (matches.length > 0 && (!requiredContext || contextMatches.length > 0))
-      return { category, found: [...matches, ...contextMatches] };
+      return { category, matchedWords: [...matches, ...contextMatches] };
   }
   return undefined;
 }

@@ -23,7 +23,7 @@ export const showEvent = implement(
     const traces = responses.filter((response) => typeof response !== "string");
     const unavailable = responses.filter((response) => typeof response === "string");
     const history = buildEventHistory(
-      { eventId, logged: logEntry, traces, unavailable },
+      { eventId, logEntry, traces, unavailable },
       registry.contracts,
     );
     if (history) return history;

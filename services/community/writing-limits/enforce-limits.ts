@@ -17,7 +17,7 @@ import {
 export interface Writer {
   actor: Actor;
   /** Whether the writing limits are enabled in this installation. */
-  isLimited: boolean;
+  hasWritingLimits: boolean;
 }
 
 const authorQueue = new KeyedQueue();
@@ -53,7 +53,7 @@ export async function checkNotSilenced(
  */
 export async function enforceWritingLimits(
   tx: Tx<"community">,
-  { actor, isLimited: hasWritingLimits }: Writer,
+  { actor, hasWritingLimits }: Writer,
   buildingId: string,
   submittedText: SubmittedText,
 ): Promise<void> {

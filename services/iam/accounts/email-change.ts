@@ -48,10 +48,10 @@ export function readEmailToken(
 export function confirmAddress(
   change: EmailChange,
   side: AddressKind,
-): { next: EmailChange; waitingFor: AddressKind | null } {
+): { updatedChange: EmailChange; waitingFor: AddressKind | null } {
   const confirmed = [...new Set([...change.confirmed, side])];
   return {
-    next: { ...change, confirmed },
+    updatedChange: { ...change, confirmed },
     waitingFor: ADDRESS_KINDS.find((candidate) => !confirmed.includes(candidate)) ?? null,
   };
 }

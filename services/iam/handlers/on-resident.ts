@@ -9,7 +9,7 @@ async function saveResidency(
   tx: Tx<"iam">,
   userId: string,
   incoming: ResidencyCopy,
-  { sessionChanged: invalidateActorCache }: IamDeps,
+  { invalidateActorCache }: IamDeps,
 ): Promise<void> {
   const user = await users(tx).findOne({ _id: userId });
   const residencies = user && withResidency(user.residencies, incoming);

@@ -14,7 +14,7 @@ import { changeUser, endSessions, users } from "../repository.ts";
  */
 export async function changeRole(
   tx: Tx<"iam">,
-  { sessionChanged: invalidateActorCache }: IamDeps,
+  { invalidateActorCache }: IamDeps,
   userId: string,
   change: RoleChange,
 ): Promise<UserDoc | undefined> {

@@ -48,7 +48,7 @@ export async function verifyTotpCode(
   const token = normalizeTypedCode(code);
   if (!/^\d{6}$/.test(token)) return undefined;
   const result = await verify({
-    secret: sealer.open(secret, userId),
+    secret: sealer.decrypt(secret, userId),
     token,
     epoch: Math.floor(now.getTime() / 1000),
     epochTolerance: CLOCK_TOLERANCE_S,

@@ -19,7 +19,7 @@ export class SecretCipher {
   }
 
   /** Encrypts the text. The result is bound to `userId`, so it can't be decrypted for another account. */
-  seal(text: string, userId: string): string {
+  encrypt(text: string, userId: string): string {
     const iv = randomBytes(IV_BYTES);
     const cipher = createCipheriv(CIPHER, this.#key, iv).setAAD(Buffer.from(userId));
     const ciphertext = Buffer.concat([cipher.update(text, "utf8"), cipher.final()]);
@@ -30,7 +30,7 @@ export class SecretCipher {
    * Decrypts a text that this class has encrypted.
    * @throws Error if the key or the user id is different, or if the text was modified
    */
-  open(text: string, userId: string): string {
+  decrypt(text: string, userId: string): string {
     const bytes = Buffer.from(text, "base64url");
     const decipher = createDecipheriv(CIPHER, this.#key, bytes.subarray(0, IV_BYTES))
       .setAAD(Buffer.from(userId))

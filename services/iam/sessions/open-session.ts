@@ -11,7 +11,7 @@ export async function openSession(
   user: UserDoc,
   device?: string,
 ) {
-  const { tokens } = await deps.secrets();
+  const { tokens } = await deps.loadSecrets();
   const clientInfo = {
     ...(device !== undefined && { device }),
     ...(ip !== "" && { ip }),

@@ -19,7 +19,7 @@ type Context = Pick<
  * @throws SessionEndedError, WrongPasswordError, SecondFactorNeededError, SecondFactorWrongError, TooManyTriesError
  */
 export async function reauthenticate(
-  { actor, store: { db }, now, clientIp: ip, deps: { secrets: loadSecrets } }: Context,
+  { actor, store: { db }, now, clientIp: ip, deps: { loadSecrets } }: Context,
   { currentPassword, code }: { currentPassword: string; code?: string },
 ): Promise<UserDoc> {
   const user = await findUser(db, actor.userId);

@@ -82,7 +82,7 @@ const audit = (id: string, step: string, actorId: string): EventTrace["audit"][n
 
 const buildHistory = (records: Partial<EventRecords>) =>
   buildEventHistory(
-    { eventId: ID, logged: null, traces: [], unavailable: [], ...records },
+    { eventId: ID, logEntry: null, traces: [], unavailable: [], ...records },
     contracts,
   );
 const getConsumerState = (records: Partial<EventRecords>, name: string) =>
@@ -239,7 +239,7 @@ describe("event history", () => {
       event({}),
       at(2),
     );
-    expect(buildHistory({ logged })).toMatchObject({
+    expect(buildHistory({ logEntry: logged })).toMatchObject({
       committed: { service: "tickets" },
       published: { state: "published", at: null },
       payload: { ticketId: "t" },

@@ -23,14 +23,14 @@ const keys = {
 describe("encrypted secrets", () => {
   const sealer = new SecretCipher(Buffer.from("a key"));
   it("decrypts only with the same key and owner, detects tampering, and encrypts differently each time", () => {
-    const sealed = sealer.seal("JBSWY3DPEHPK3PXP", A);
-    expect(sealer.open(sealed, A)).toBe("JBSWY3DPEHPK3PXP");
-    expect(sealer.seal("JBSWY3DPEHPK3PXP", A)).not.toBe(sealed);
-    expect(() => sealer.open(sealed, B)).toThrow();
-    expect(() => new SecretCipher(Buffer.from("another")).open(sealed, A)).toThrow();
+    const sealed = sealer.encrypt("JBSWY3DPEHPK3PXP", A);
+    expect(sealer.decrypt(sealed, A)).toBe("JBSWY3DPEHPK3PXP");
+    expect(sealer.encrypt("JBSWY3DPEHPK3PXP", A)).not.toBe(sealed);
+    expect(() => sealer.decrypt(sealed, B)).toThrow();
+    expect(() => new SecretCipher(Buffer.from("another")).decrypt(sealed, A)).toThrow();
     const tampered = Buffer.from(sealed, "base64url");
     tampered[tampered.length - 1] = (tampered.at(-1) ?? 0) ^ 1;
-    expect(() => sealer.open(tampered.toString("base64url"), A)).toThrow();
+    expect(() => sealer.decrypt(tampered.toString("base64url"), A)).toThrow();
   });
 });
 
@@ -77,8 +77,10 @@ describe("tokens in e-mailed links", () => {
     const afterFirstConfirmation = confirmAddress(change, "new");
     expect([
       afterFirstConfirmation.waitingFor,
-      confirmAddress(afterFirstConfirmation.next, "new").waitingFor,
+      confirmAddress(afterFirstConfirmation.updatedChange, "new").waitingFor,
     ]).toEqual(["old", "old"]);
-    expect(confirmAddress(afterFirstConfirmation.next, "old").waitingFor).toBeNull();
+    expect(
+      confirmAddress(afterFirstConfirmation.updatedChange, "old").waitingFor,
+    ).toBeNull();
   });
 });

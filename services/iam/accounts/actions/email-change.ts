@@ -77,7 +77,7 @@ async function startEmailChange(
 export const confirmEmail = implement(
   "iam.confirmEmail",
   async ({ deps, params, store }) => {
-    const { keys } = await deps.secrets();
+    const { keys } = await deps.loadSecrets();
     const { userId, changeId, side } = readEmailToken(keys, params.token);
     return store
       .inTransaction(async (tx) => {
@@ -85,7 +85,7 @@ export const confirmEmail = implement(
         const pendingChange = user?.emailChange;
         if (pendingChange?.id !== changeId || pendingChange.expiresAt <= tx.now)
           throw new EmailTokenError();
-        const { next, waitingFor } = confirmAddress(pendingChange, side);
+        const { updatedChange: next, waitingFor } = confirmAddress(pendingChange, side);
         if (waitingFor === null) await applyEmailChange(tx, userId, pendingChange.email);
         else await changeUser(tx, userId, () => ({ emailChange: next }));
         return { changed: waitingFor === null, waitingFor };
@@ -128,7 +128,7 @@ export const emailChange = implement(
     const { userId, changeId } = params;
     const { emailChange: change } = (await findUser(store.db, userId)) ?? {};
     if (change?.id !== changeId || change.expiresAt <= now) return { change: null };
-    const { keys } = await deps.secrets();
+    const { keys } = await deps.loadSecrets();
     const buildToken = (side: AddressKind): string =>
       buildEmailToken(keys, userId, changeId, side);
     const { email, expiresAt } = change;

@@ -32,7 +32,7 @@ export const updateMe = implement(
 
 export const deleteMe = implement(
   "iam.deleteMe",
-  async ({ deps: { sessionChanged: invalidateActorCache }, actor, store, registry }) => {
+  async ({ deps: { invalidateActorCache }, actor, store, registry }) => {
     const { userId } = actor;
     await store.inTransaction(async (tx) => {
       if (!(await deleteAccount(tx, registry, userId))) throw new SessionEndedError();
@@ -44,12 +44,7 @@ export const deleteMe = implement(
 
 export const deleteUser = implement(
   "iam.deleteUser",
-  async ({
-    deps: { sessionChanged: invalidateActorCache },
-    params: { id },
-    store,
-    registry,
-  }) => {
+  async ({ deps: { invalidateActorCache }, params: { id }, store, registry }) => {
     await store.inTransaction(async (tx) => {
       if (!(await deleteAccount(tx, registry, id))) throw new NotFoundError("The user");
     });

@@ -8,7 +8,7 @@ import { VERIFICATION_TTL_S } from "../../sessions/tokens.ts";
 
 export const verificationToken = implement(
   "iam.verificationToken",
-  async ({ deps: { secrets: loadSecrets }, params, store, now }) => {
+  async ({ deps: { loadSecrets }, params, store, now }) => {
     const user = await findUser(store.db, params.userId);
     if (!user) throw new NotFoundError("The user");
     const { tokens } = await loadSecrets();
@@ -28,7 +28,7 @@ export const verificationToken = implement(
 
 export const verifyEmail = implement(
   "iam.verifyEmail",
-  async ({ deps: { secrets: loadSecrets }, params, store, now }) => {
+  async ({ deps: { loadSecrets }, params, store, now }) => {
     const { tokens } = await loadSecrets();
     const { userId, email, registrationId } = await tokens.readVerification(
       params.token,

@@ -24,7 +24,7 @@ type Context =
  * @throws InvitationInvalidError
  */
 async function loadInvitationAndOwner({
-  deps: { secrets: loadSecrets },
+  deps: { loadSecrets },
   call,
   params,
   store,
@@ -60,7 +60,7 @@ export const acceptInvitation = implement("iam.acceptInvitation", async (context
       : await context.store.inTransaction((tx) =>
           acceptStaffInvitation(tx, context.deps, id, userId),
         );
-  context.deps.sessionChanged(userId);
+  context.deps.invalidateActorCache(userId);
   return { created: owner === null, ...result };
 });
 
@@ -88,7 +88,7 @@ async function createAccount(
 
 export const invitationToken = implement(
   "iam.invitationToken",
-  async ({ deps: { secrets: loadSecrets }, params }) => {
+  async ({ deps: { loadSecrets }, params }) => {
     const { keys } = await loadSecrets();
     return { token: buildInvitationToken(keys, params.id) };
   },

@@ -8,14 +8,7 @@ import { checkPassword } from "../strength.ts";
 
 export const changePassword = implement(
   "iam.changePassword",
-  async ({
-    deps: { sessionChanged: invalidateActorCache },
-    params,
-    actor,
-    store,
-    now,
-    clientIp,
-  }) => {
+  async ({ deps: { invalidateActorCache }, params, actor, store, now, clientIp }) => {
     const { userId } = actor;
     const account = await findUser(store.db, userId);
     if (!account) throw new SessionEndedError();

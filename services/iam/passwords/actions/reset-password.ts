@@ -8,12 +8,7 @@ import { checkPassword } from "../strength.ts";
 
 export const resetPassword = implement(
   "iam.resetPassword",
-  async ({
-    deps: { secrets: loadSecrets, sessionChanged: invalidateActorCache },
-    params,
-    store,
-    now,
-  }) => {
+  async ({ deps: { loadSecrets, invalidateActorCache }, params, store, now }) => {
     const { tokens } = await loadSecrets();
     const { userId, passwordFingerprint } = await tokens.readReset(params.token, now);
     const account = await findUser(store.db, userId);

@@ -6,7 +6,7 @@ import { computeFingerprint } from "../hash.ts";
 
 export const resetToken = implement(
   "iam.resetToken",
-  async ({ deps: { secrets: loadSecrets }, params, store, now }) => {
+  async ({ deps: { loadSecrets }, params, store, now }) => {
     const user = await findUser(store.db, params.userId);
     if (!user) throw new NotFoundError("The user");
     const { tokens } = await loadSecrets();

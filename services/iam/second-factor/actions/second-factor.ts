@@ -38,9 +38,9 @@ export const getSecondFactor = implement("iam.getSecondFactor", async (context) 
  */
 export const beginSecondFactor = implement("iam.beginSecondFactor", async (context) => {
   const { email, _id } = await reauthenticate(context, context.params);
-  const { sealer } = await context.deps.secrets();
+  const { sealer } = await context.deps.loadSecrets();
   const secret = newSecret();
-  const pendingSetup = { secret: sealer.seal(secret, _id), at: context.now };
+  const pendingSetup = { secret: sealer.encrypt(secret, _id), at: context.now };
   await context.store.inTransaction((tx) =>
     changeUser(tx, _id, () => ({ secondFactorBegun: pendingSetup })),
   );
@@ -52,7 +52,7 @@ export const confirmSecondFactor = implement(
   async (context) => {
     const { params, store, now, clientIp, deps } = context;
     const { _id, secondFactorBegun: pendingSetup } = await loadCaller(context);
-    const { sealer } = await deps.secrets();
+    const { sealer } = await deps.loadSecrets();
     let step: number | undefined;
     const isCorrect = async () => {
       step = pendingSetup
@@ -81,7 +81,7 @@ export const confirmSecondFactor = implement(
       };
       await saveSecondFactor(tx, _id, secondFactor, "enabled");
     });
-    deps.sessionChanged(_id);
+    deps.invalidateActorCache(_id);
     return { recoveryCodes: codes };
   },
 );
@@ -105,19 +105,14 @@ export const disableSecondFactor = implement(
     await context.store.inTransaction((tx) =>
       saveSecondFactor(tx, _id, null, "disabled"),
     );
-    context.deps.sessionChanged(_id);
+    context.deps.invalidateActorCache(_id);
     return {};
   },
 );
 
 export const resetSecondFactor = implement(
   "iam.resetSecondFactor",
-  async ({
-    params: { id },
-    actor,
-    store,
-    deps: { sessionChanged: invalidateActorCache },
-  }) => {
+  async ({ params: { id }, actor, store, deps: { invalidateActorCache } }) => {
     if (id === actor.userId) throw new OwnSecondFactorError();
     await store.inTransaction(async (tx) => {
       await saveSecondFactor(tx, id, null, "reset");

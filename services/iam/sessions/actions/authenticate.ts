@@ -18,7 +18,7 @@ export const authenticate = implement("iam.authenticate", async (context) => {
 
 async function loadActor(context: ActionContext<"iam.authenticate">): Promise<Actor> {
   const { deps, params, store, now } = context;
-  const { secrets: loadSecrets, managersNeedSecondFactor } = deps;
+  const { loadSecrets, managersNeedSecondFactor } = deps;
   const { tokens } = await loadSecrets();
   const { userId, sessionId, sessionVersion } = await tokens.readAccess(
     params.token,

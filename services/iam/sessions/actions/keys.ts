@@ -1,20 +1,13 @@
 import { implement } from "#shared/domain/implement";
 
-export const jwks = implement(
-  "iam.jwks",
-  async ({ deps: { secrets: loadSecrets }, now }) => {
-    const { keys } = await loadSecrets();
-    return { keys: keys.jwks(now) as never };
-  },
-);
+export const jwks = implement("iam.jwks", async ({ deps: { loadSecrets }, now }) => {
+  const { keys } = await loadSecrets();
+  return { keys: keys.jwks(now) as never };
+});
 
 export const rotateKeys = implement(
   "iam.rotateKeys",
-  async ({
-    deps: { secrets: loadSecrets, keysChanged: broadcastKeysChanged },
-    params,
-    now,
-  }) => {
+  async ({ deps: { loadSecrets, broadcastKeysChanged }, params, now }) => {
     const { keys } = await loadSecrets();
     await keys.rotate(now, params.revoke ?? false);
     broadcastKeysChanged();

@@ -26,7 +26,7 @@ export const login = implement("iam.login", async (context) => {
     throw new WrongCredentialsError();
   if (!user.emailVerifiedAt) throw new EmailNotVerifiedError();
   if (isOutdated) await renewHash(store.db, user, await hashPassword(params.password));
-  const { sealer } = await deps.secrets();
+  const { sealer } = await deps.loadSecrets();
   await checkSecondFactor({ db: store.db, sealer, now, ip: clientIp }, user, params.code);
   return openSession(context, user, params.device);
 });

@@ -3,7 +3,7 @@ import { changeUser, endSession, endSessions } from "../../repository.ts";
 
 export const logout = implement(
   "iam.logout",
-  async ({ deps: { sessionChanged: invalidateActorCache }, actor, store }) => {
+  async ({ deps: { invalidateActorCache }, actor, store }) => {
     await store.inTransaction((tx) => endSession(tx, actor.sessionId));
     invalidateActorCache(actor.userId);
     return {};
@@ -12,7 +12,7 @@ export const logout = implement(
 
 export const logoutAll = implement(
   "iam.logoutAll",
-  async ({ deps: { sessionChanged: invalidateActorCache }, actor, store }) => {
+  async ({ deps: { invalidateActorCache }, actor, store }) => {
     await store.inTransaction(async (tx) => {
       await changeUser(tx, actor.userId, (user) => ({
         sessionVersion: user.sessionVersion + 1,

@@ -8,7 +8,7 @@ import { hashToken, parseSessionId } from "../sessions.ts";
 export const refresh = implement(
   "iam.refresh",
   async ({
-    deps: { secrets: loadSecrets, sessionChanged: invalidateActorCache, ttlSeconds },
+    deps: { loadSecrets, invalidateActorCache, ttlSeconds },
     params,
     store,
     now,

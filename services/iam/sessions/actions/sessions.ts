@@ -19,7 +19,7 @@ export const listSessions = implement(
 export const endSession = implement(
   "iam.endSession",
   async ({
-    deps: { sessionChanged: invalidateActorCache },
+    deps: { invalidateActorCache },
     params: { id },
     actor: { userId },
     store,
