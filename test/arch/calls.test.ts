@@ -48,7 +48,7 @@ it("the calls between services in the code match the diagram in docs/contributor
   expect([...callsInCode].sort()).toEqual(pairs.sort());
 });
 
-it("no core service requires a service outside the core", () => {
+it("the core services depend on no service outside the core", () => {
   const core = ["iam", "residency", "community", "tickets", "booking", "notifications"];
   const forbiddenCalls = callsInDiagram.filter(
     ({ caller, arrow, called: callee }) =>

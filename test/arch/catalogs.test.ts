@@ -87,7 +87,7 @@ describe.each([PORTAL, SERVICES])("translations in %s", (folder) => {
   );
 });
 
-it("the portal uses every message of its catalogue", () => {
+it("every message in the translation catalogue is used by the portal", () => {
   const unused = Object.entries(readCatalog(join(ROOT, PORTAL), "en")).flatMap(
     ([section, messages]) => {
       const reads = findReads(section);
@@ -104,13 +104,13 @@ it("the portal uses every message of its catalogue", () => {
 describe("the services' message catalogue", () => {
   const messages = listMessages(SERVICES);
 
-  it("every section and key appears in the source code", () => {
+  it("every section and key of the catalogue is used in the source code", () => {
     expect(
       messages.filter(({ section, key }) => !isInSource(`${section}/${key}`)),
     ).toEqual([]);
   });
 
-  it("every notification template has a title and a body, and uses only placeholders that it has values for", () => {
+  it("every notification template has a title and a body, and every placeholder in them gets a value", () => {
     const problems = TEMPLATE_NAMES.flatMap((template) => {
       const templateMessages = messages.filter(
         ({ section }) => section === `notifications/${template}`,
@@ -128,7 +128,7 @@ describe("the services' message catalogue", () => {
     expect(problems).toEqual([]);
   });
 
-  it("booking and marketplace code contains no untranslated sentence (add reasons to #shared/reasons)", () => {
+  it("booking and marketplace code contains no hard-coded sentence (otherwise move it to #shared/reasons)", () => {
     const sentences = readSources("services/{booking,marketplace}/**/*.ts")
       .filter(({ file }) => !/(contract|errors|schemas)[\w-]*\.ts$/.test(file))
       .flatMap(

@@ -46,7 +46,7 @@ describe.each([
   );
 
   it.each(["domains", "reactions"])(
-    "the node %s autoscales on CPU and on the queue of each of its non-optional services",
+    "the node %s autoscales on CPU load and on the queue length of each required service that it runs",
     (node) => {
       const { triggers } = manifests("production/scaling").find(
         ({ metadata }) => metadata.name === node,
@@ -61,7 +61,7 @@ describe.each([
   );
 });
 
-it("pods disable service links, so that Kubernetes injects no environment variables for Services", () => {
+it("pods disable enableServiceLinks, so that Kubernetes injects no environment variables of its own", () => {
   for (const file of ["base/node", "base/setup", "production/backup"]) {
     const { spec } = parseAllDocuments(
       readCurrent(`deploy/kubernetes/${file}.yaml`),

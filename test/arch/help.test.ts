@@ -33,7 +33,7 @@ const NOT_LABELS = [
   "Ein Administrator",
 ];
 
-it("every view that staff can open has an existing section in the help", () => {
+it("every portal view that staff can open links to an existing section of the help", () => {
   const views = findFiles("portal/*/index.ts")
     .filter((file) => file !== "portal/entrance/index.ts")
     .flatMap((file) => findAll(read(file), /\bpath: "([^"]+)"/g));
@@ -43,7 +43,7 @@ it("every view that staff can open has an existing section in the help", () => {
   );
 });
 
-it("a view gets the section of the nearest listed path above it, and an unknown view gets none", () => {
+it("a portal view uses the help section of its closest parent path, and an unknown view has no help section", () => {
   expect(findSection("/money/plans/42/import").section).toBe("fees");
   expect(findSection("/money").section).toBe("closing-a-month");
   expect(findSection("/moneybox")).toEqual({});
@@ -65,7 +65,7 @@ it("the German help has the same headings, links and pictures as the English hel
   expect(outline("de")).toEqual(outline("en"));
 });
 
-it("every bold label in the German help is a German text of the portal", () => {
+it("every bold UI label in the German help exists in the portal's German translation", () => {
   const texts = collectTexts(JSON.parse(read("portal/locales/de.json")));
   const labels = findFiles("docs/managers/de/*.md").flatMap((file) =>
     findLabels(read(file)),
@@ -87,7 +87,7 @@ it("links between the help's pages are kept, and links to other pages become pla
   expect(html.match(/href="(?!\/app\/help\?)[^"]*/g)).toBeNull();
 });
 
-it("every picture in the help is among the built files", () => {
+it("every picture that the help refers to is included in the build", () => {
   const sources = findAll(readHtml("en"), /src="([^"]+)"/g);
   expect(sources.length).toBeGreaterThan(5);
   expect(

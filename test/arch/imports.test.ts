@@ -218,7 +218,7 @@ describe("import rules", () => {
       );
   });
 
-  it("imports run only from the tests to proof/ to the harness to the product, never in reverse", () => {
+  it("imports go in one direction only: tests -> proof/ -> test harness -> product", () => {
     const allImports = [
       ...imports,
       ...loadImports("cli", "scripts", "sandbox", "proof", "test"),

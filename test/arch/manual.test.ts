@@ -47,18 +47,18 @@ it("the manual's routes, request bodies and responses agree with the OpenAPI doc
 });
 
 it.each(findPages("docs/managers/*.md"))(
-  "every bold label in %s is a text of the portal",
+  "every bold UI label in %s exists in the portal",
   (page) => expect(findWrongLabels(read(page))).toEqual([]),
 );
 
-it("the buttons and menus in the upgrade steps for managers are texts of the portal", () => {
+it("the buttons and menus named in the managers' upgrade instructions exist in the portal", () => {
   const labels = read("docs/operators/older-releases.md").match(
     /(?<=[Pp]ress )\*\*[^*]+\*\*|\*\*\w+ → [^*]+\*\*/g,
   );
   expect(findWrongLabels(labels.join(" "))).toEqual([]);
 });
 
-it("production accepts every example of AMQP_URL in the deployment guide", () => {
+it("every AMQP_URL example in the deployment guide is a valid production setting", () => {
   const examples = [
     ...read("docs/operators/deployment.md").matchAll(/^```sh\n(.*?)^```/gms),
   ]
@@ -95,11 +95,11 @@ it.each([
     renderExample("GET /tickets/{id}", '{ "status": "done" }'),
     '/status can\'t be "done"',
   ],
-])("the check of the manual reports the wrong request %j", (page, mistake) =>
+])("the manual checker reports the invalid example request %j", (page, mistake) =>
   expect(checkRequests(api, page).mistakes).toEqual([expect.stringContaining(mistake)]),
 );
 
-it("the check of the manual reports a label that the portal lacks, or that is only a part of a text", () =>
+it("the manual checker reports a UI label that does not exactly match a text in the portal", () =>
   expect(
     findWrongLabels(
       "**To charge fees,** open **Money → Feez**. Press **Issue all**, **Issue everything** and **Draft the**.",

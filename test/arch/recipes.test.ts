@@ -56,7 +56,7 @@ it("the product imports no deprecated export of the library's internal entry poi
   expect(found).toEqual([]);
 });
 
-it("the check finds deprecated names in imports, interface declarations and prose", () => {
+it("the deprecation checker finds deprecated names in imports, interface declarations and prose", () => {
   const page = [
     '+import { type Handlers, type Tx } from "#backbone";',
     'import { newId } from "../../mixins/kit/ids.ts";',

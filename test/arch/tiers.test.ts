@@ -14,7 +14,7 @@ import {
   SUITES,
 } from "../../scripts/testing/suites.ts";
 
-it("every file in PROMOTED_TESTS exists, so a rename can't silently move it to a later tier", () => {
+it("every file listed in PROMOTED_TESTS exists, so a renamed test can't silently drop to a less frequently run tier", () => {
   const files = listTestFiles();
   expect(PROMOTED_TESTS.filter((file) => !files.includes(file))).toEqual([]);
   expect(new Set(files.map(findTier))).toEqual(new Set([1, 2, 3]));
@@ -27,7 +27,7 @@ it.each([
   ["test/e2e/new.test.ts", 2],
   ["test/system/stored-formats.test.ts", 2],
   ["test/system/portal/new.test.ts", 3],
-])("%s belongs to tier %i", (file, tier) => {
+])("%s belongs to test tier %i", (file, tier) => {
   expect(findTier(file)).toBe(tier);
 });
 
@@ -37,9 +37,12 @@ it.each([
   ["--testPathPatterns=relay", true],
   ["--coverage", false],
   ["-t relay", false],
-])("`npm test -- %s` selects files from all tiers: %s", async (line, expected) => {
-  expect(await selectsFiles(line.split(" "))).toBe(expected);
-});
+])(
+  "`npm test -- %s` counts as a file filter, which searches all test tiers: %s",
+  async (line, expected) => {
+    expect(await selectsFiles(line.split(" "))).toBe(expected);
+  },
+);
 
 const read = (file) => readFileSync(join(ROOT, file), "utf8");
 const { jobs } = parse(read(".github/workflows/tests.yml"));

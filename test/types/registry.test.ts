@@ -8,7 +8,7 @@ const MARK = /@ts-expect-error (TS\d+)/;
 const scratch = makeScratch();
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-it("wrong events, payloads, actions and params fail with the expected compiler errors, and the rest compiles", () => {
+it("invalid event names, payloads, action names and params cause the expected compiler errors, and valid ones compile", () => {
   const cwd = import.meta.dirname;
   const expected: string[] = [];
   for (const name of globSync("*.ts", { cwd, exclude: ["*.test.ts"] })) {

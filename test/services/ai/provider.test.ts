@@ -21,7 +21,7 @@ const ai = await setUpService(schema, {
   },
 });
 
-it("publishes the local rules' moderation verdict while the provider is down, and not again after it recovers", async () => {
+it("moderation falls back to local rules while the AI provider is down, and is not repeated after it recovers", async () => {
   server.behave = () => fault(429, "Wait.", { "retry-after": "600" });
   await ai.deliver("ticket.created", ticketCreated({ description: "I will kill you." }));
   const verdicts = [{ flagged: true, provider: "local" }];
@@ -43,7 +43,7 @@ it.each([
   ["Something is odd.", undefined, [{ danger: "other" }], false],
   ["It smells of gas.", "fire", [], false],
 ])(
-  "a provider's urgent triage reports a danger only if the rules missed it and the reporter didn't deny it: %s %s %j",
+  "a danger found by the AI provider is published only if local rules missed it and the reporter didn't deny it: %s %s %j",
   async (description, danger, events, isDangerDenied) => {
     server.behave = (request) =>
       request.system.includes('"category"')

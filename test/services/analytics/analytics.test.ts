@@ -34,7 +34,7 @@ it("a manager's event counts include only their own building", async () => {
   expect(items).toMatchObject([{ eventType: "ticket.created", count: 1 }]);
 });
 
-it("the upgrade closes stuck sagas that wait for a refund, and leaves other stuck sagas open", async () => {
+it("the upgrade closes sagas that are stuck waiting for a refund, and leaves other stuck sagas open", async () => {
   const until = new Date(analytics.clock().getTime() - 86_400_000);
   await sagas(analytics.db).insertMany(
     ["the refund", "the work"].map((step) => ({
@@ -55,7 +55,7 @@ it.each([
   ["after the migration", ""],
   ["never", "The tap drips"],
 ])(
-  "a ticket's title that a node of 1.6.0 has logged is erased only with its reporter's account (deleted: %s)",
+  "a ticket title logged by release 1.6.0 is erased only when the reporter's account is deleted (deleted: %s)",
   async (when, expectedTitle) => {
     const [eventId, reporterId] = [newId(), newId()];
     const { ticketId, number, buildingId, title } = ticketCreated();

@@ -43,7 +43,7 @@ async function issue({ asManager, planId }) {
   return id;
 }
 
-it("previews the unissued fees of all the firm's buildings, and prints several runs but not another firm's", async () => {
+it("a manager can preview and print fee runs across all buildings of their firm, but not those of another firm", async () => {
   const [runId, otherFirmsRun] = [await issue(elm), await issue(otherFirmsHouse)];
   const { items } = await asFirm("billing.listFees", { month, preview: true });
   expect(items).toHaveLength(2);
@@ -66,7 +66,7 @@ it("previews the unissued fees of all the firm's buildings, and prints several r
   ).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
 
-it("rejects printing while a run is being issued or credited, and the debtor list shows that it is issuing", async () => {
+it("rejects printing a fee run while its invoices are being issued or credited", async () => {
   const { asManager, planId, addUnit } = await openHouse("Pia Post");
   const id = await issue({ asManager, planId });
   addUnit("2", { name: "Leo Late" });
@@ -114,7 +114,7 @@ it("the debtor list and the payer search cover only the caller's buildings", asy
   ).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
 
-it("finds which of the caller's buildings a bank file belongs to, and lists open transfers across them", async () => {
+it("detects which building a bank file belongs to, and lists the unmatched transfers of all the caller's buildings", async () => {
   const locate = async (text: string) =>
     (
       await asFirm(
@@ -198,7 +198,7 @@ it("lists payer accounts with two queries for postings, whether there are four a
   await expectListWithTwoQueries(12);
 });
 
-it("a job bill shows the payee's bank account only while the bill is open", async () => {
+it("the bill for a marketplace job shows the payee's bank account only while the bill is unpaid", async () => {
   const [providerUserId, createdAt] = [newId(), billing.clock()];
   const stamp = { version: 1, createdAt, updatedAt: createdAt };
   const payee = { holder: "Hugo Handy", iban: IBAN };

@@ -60,7 +60,7 @@ async function openHouse() {
 }
 
 describe("bank statement import", () => {
-  it("pending, reversing and reversed entries pay no invoice, and the import reports what it skipped", async () => {
+  it("pending entries and reversals pay no invoice, and the import reports the entries that it skipped", async () => {
     const { iban, charge, send, list } = await openHouse();
     const invoice = await charge(1_000);
     const text = invoice.reference;
@@ -105,7 +105,7 @@ describe("bank statement import", () => {
   ] as const;
 
   it.each(orders)(
-    "books each payment once when it arrives in CAMT.0%i, then .0%i, then .0%i",
+    "books a payment only once when it is imported in three CAMT versions (0%i, 0%i, 0%i)",
     async (...order) => {
       const { send, balances } = await openHouse();
       const parts = [
@@ -158,7 +158,7 @@ describe("bank statement import", () => {
   });
 });
 
-describe("dry run of an import", () => {
+describe("previewing and importing a bank file", () => {
   it("a dry run stores nothing, and a real import remembers the column mapping for unknown CSV headings", async () => {
     const { id, charge, send, list } = await openHouse();
     const invoice = await charge(1_250);
@@ -188,7 +188,7 @@ describe("dry run of an import", () => {
     );
   });
 
-  it("the preview shows a debit after 21 credits, and a CSV file for days already imported as CAMT is rejected", async () => {
+  it("the preview includes a debit that follows 21 credits, and the imported days can't be imported again as CSV", async () => {
     const { send } = await openHouse();
     const credits = Array.from({ length: 21 }, (_, index) => entry(index + 1));
     const file = message(53, [...credits, entry(-9, { text: "Gas" })]);
@@ -206,7 +206,7 @@ describe("dry run of an import", () => {
 });
 
 describe("incoming transfers", () => {
-  it("a transfer with an old invoice's reference pays the next open invoice, or else becomes credit", async () => {
+  it("a transfer with an old invoice's reference pays the next open invoice, or becomes credit if none is open", async () => {
     const { charge, upload } = await openHouse();
     const first = await charge(25_000);
     const order = (day: string) => entry(250, { day, text: first.reference });
@@ -245,7 +245,7 @@ describe("incoming transfers", () => {
     expect(await debtors()).toEqual([]);
   });
 
-  it("a transfer from a learned IBAN pays the oldest invoice; releasing the matches forgets the IBAN", async () => {
+  it("a transfer from an IBAN learned from earlier matches pays the oldest invoice; undoing those matches forgets the IBAN", async () => {
     const { charge, upload } = await openHouse();
     const [old, newer] = [await charge(500), await charge(700)];
     const matchedByReference = await upload(
@@ -312,7 +312,7 @@ describe("incoming transfers", () => {
 describe("payments that a manager recorded manually", () => {
   const receipt = { way: "transfer", day };
 
-  it("the bank transfer confirms the receipt without a second booking, and is unallocated if the receipt is reversed", async () => {
+  it("a bank transfer confirms a manually recorded payment instead of booking the money twice", async () => {
     const { charge, upload, balances } = await openHouse();
     const invoice = await charge(2_500);
     const { id } = await call("billing.createReceipt", { id: invoice.id, ...receipt });
@@ -330,7 +330,7 @@ describe("payments that a manager recorded manually", () => {
     });
   });
 
-  it("a transfer that may cover two recorded receipts waits until a manager confirms them", async () => {
+  it("a transfer that may be the sum of two manually recorded payments waits for a manager's confirmation", async () => {
     const { charge, upload, balances } = await openHouse();
     const [one, two] = [await charge(500), await charge(700)];
     for (const { id } of [one, two])
@@ -348,7 +348,7 @@ describe("payments that a manager recorded manually", () => {
     expect(await balances()).toEqual({ bank: 1_200, revenue: -1_200 });
   });
 
-  it("rejects a receipt for money that a statement has already booked, unless it is marked as separate", async () => {
+  it("rejects recording a payment that was already imported from the bank, unless it is marked as a separate payment", async () => {
     const { charge, upload } = await openHouse();
     const invoice = await charge(1_000);
     await upload(entry(5, { text: invoice.reference }));
@@ -359,7 +359,7 @@ describe("payments that a manager recorded manually", () => {
     expect(await loadOpenAmounts(invoice)).toEqual([0]);
   });
 
-  it("a bank debit confirms a recorded repayment or payout instead of booking it again", async () => {
+  it("a bank debit confirms a manually recorded repayment or payout instead of booking the money twice", async () => {
     const { id: buildingId, charge, upload, balances } = await openHouse();
     const invoice = await charge(1_000);
     await upload(entry(15, { iban: ANN, text: invoice.reference }));
@@ -435,7 +435,7 @@ describe("outgoing transfers", () => {
     },
   );
 
-  it("a reversal that matches no transfer waits for a manager, and linking it makes the payer owe repaid credit too", async () => {
+  it("a manager can link an unmatched reversal to its transfer, and the payer then also owes any credit already paid back", async () => {
     const { charge, upload, debtors } = await openHouse();
     const invoice = await charge(500);
     const [credit, debit] = await upload(

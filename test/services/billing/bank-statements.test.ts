@@ -53,8 +53,8 @@ async function sumByDay(buildingId: string): Promise<Record<string, number>> {
   return Object.fromEntries([...sums].filter(([, amount]) => amount !== 0));
 }
 
-describe("withdrawing a bank statement", () => {
-  it("restores every day's ledger sums despite manual decisions, and lets the days be imported in another format", async () => {
+describe("withdrawing (undoing) an imported bank statement", () => {
+  it("restores the ledger totals of every day, even after manual matching, and allows a new import in another format", async () => {
     const { buildingId, charge, upload, send } = await openHouse();
     const [ida, otto] = [await charge(25_000), await charge(900, "Otto Other")];
     await call("billing.createReceipt", { id: otto.id, way: "transfer", day });
@@ -86,7 +86,7 @@ describe("withdrawing a bank statement", () => {
     expect(await loadOpenAmounts(ida)).toEqual([0]);
   });
 
-  it("reverses the postings on the first open day if the period is closed, and lets the file be imported again", async () => {
+  it("if the period is closed, dates the reversals on the first open day and allows importing the file again", async () => {
     const { buildingId, upload, balances } = await openHouse();
     const [{ statementId }] = await upload(entry(5));
     await call("billing.closePeriod", { id: buildingId, until: "2026-03-31" });
@@ -109,7 +109,7 @@ describe("withdrawing a bank statement", () => {
     expect(await balances()).toEqual({});
   });
 
-  it("withdrawing a statement of release 1.0.0 asks for overlapping statements to be uploaded again", async () => {
+  it("withdrawing a statement imported by release 1.0.0 asks the manager to upload overlapping statements again", async () => {
     const { buildingId, upload, balances } = await openHouse();
     const [first] = await upload(entry(1), entry(2));
     const [second] = await upload(entry(2), entry(4));
@@ -142,7 +142,7 @@ describe("a returned payment with a bank fee", () => {
     return { ...home, older, invoice, told: sender, credit, debit, paid };
   }
 
-  it("the return reopens the invoice and books the fee; withdrawing the return marks the invoice paid again", async () => {
+  it("a returned payment reopens the invoice and books the bank fee, and withdrawing the return makes the invoice paid again", async () => {
     const { buildingId, older, invoice, debit, balances, paid } =
       await returnPayment(253);
     expect(debit).toMatchObject({ status: "matched", fee: 300 });
@@ -157,7 +157,7 @@ describe("a returned payment with a bank fee", () => {
     expect(await sumByDay(buildingId)).toEqual(paid);
   });
 
-  it("the daily ledger sums stay the same after the return is linked again or the payment is imported again", async () => {
+  it("the daily ledger totals are unchanged after relinking the returned payment or reimporting the original payment", async () => {
     const {
       buildingId,
       invoice,
@@ -179,7 +179,7 @@ describe("a returned payment with a bank fee", () => {
     expect(await sumByDay(buildingId)).toEqual(before);
   });
 
-  it("a debit is not treated as a return when the difference is too large for a fee", async () => {
+  it("a debit is not treated as a returned payment if it exceeds the payment by more than a plausible bank fee", async () => {
     const { credit, debit } = await returnPayment(500);
     expect(debit.status).toBe("open");
     await expect(
@@ -219,7 +219,7 @@ describe("overlapping CSV exports", () => {
     [`Ida Test;${ANN};Fee`, `Ida Test;${BOB};Fee`, 1],
     [`Ida Test;${ANN};Flat 1`, `Ida Test;${ANN};Flat 12`, 1],
   ])(
-    'after the row "%s", the row "%s" counts as %i new payments',
+    'if the row "%s" is already imported, the row "%s" counts as %i new payments',
     async (first, second, fresh) => {
       const { send } = await openHouse();
       await send([HEAD, row(first)]);
@@ -227,7 +227,7 @@ describe("overlapping CSV exports", () => {
     },
   );
 
-  it("recognises rows that release 1.0.0 read with other columns, but rejects the file if an amount differs", async () => {
+  it("recognises rows that release 1.0.0 imported using other columns, but rejects the file if an amount differs", async () => {
     const { id: buildingId, upload } = await billing.openHouse();
     const file = `${HEAD}\n${row(`Ida Test;${ANN};Fee`)}`;
     await upload(file, { columns: "ignore:B,ignore:C,ignore:D" });
@@ -243,7 +243,7 @@ describe("overlapping CSV exports", () => {
   });
 
   it.each(["first", "last"])(
-    "counts identical and reworded payments once when the longest file comes %s",
+    "counts each payment once across overlapping files, even if its text differs (longest file imported %s)",
     async (order) => {
       const { send, balances } = await openHouse();
       const files = [
@@ -300,7 +300,7 @@ describe("transfers dated before a payer's opening balance", () => {
     },
   );
 
-  it("the transfer reduces the debt if the payer already had an invoice on that day", async () => {
+  it("the transfer reduces the debt if the payer already had an invoice on the day of the transfer", async () => {
     const { charge, upload, balances } = await openHouse();
     const { id, accountId, reference: text } = await charge(1_000);
     await invoices(db).updateOne({ _id: id }, { $set: { issuedAt: new Date(day) } });
@@ -350,7 +350,7 @@ describe("the check before closing a period", () => {
   const open = (id: string, date: number, openingBalance: number) =>
     call("billing.putBankAccount", { id, firstDay: `2026-03-${date}`, openingBalance });
 
-  it("lists the causes of a difference between the bank and the ledger until each is fixed", async () => {
+  it("lists each cause of a difference between the bank balance and the ledger, until that cause is fixed", async () => {
     const { buildingId, charge, send } = await openHouse();
     const opening = { kind: "opening", from: null, to: "2026-03-10", amount: 50_000 };
     const gap = { kind: "gap", from: "2026-03-10", to: "2026-03-20", amount: -2_000 };
@@ -390,7 +390,7 @@ describe("the check before closing a period", () => {
     });
   });
 
-  it("skips entries before the bank account's first day, which can be moved earlier even after a close", async () => {
+  it("an import skips entries before the bank account's start date, which can be moved earlier even after closing a period", async () => {
     const { buildingId, send, balances } = await openHouse();
     const file = [...buildDebitRows(10, 500), ...buildDebitRows(15, 480).slice(1)];
     await open(buildingId, 12, 48_000);
@@ -406,7 +406,7 @@ describe("the check before closing a period", () => {
     expect(await published("bank_account.opened", { buildingId })).toHaveLength(2);
   });
 
-  it("warns of unmatched transfers and uncharged fees, and closing records the warnings", async () => {
+  it("warns of unmatched transfers and uncharged fees, and the warnings are stored when the period is closed", async () => {
     const { buildingId, addUnit, upload } = await openHouse();
     addUnit("1", { name: "Ida Test" });
     const fee = {
@@ -449,7 +449,7 @@ describe("the check before closing a period", () => {
 });
 
 describe("a statement of another bank account", () => {
-  it("rejects a CSV file whose rows name another account as their own", async () => {
+  it("rejects a CSV file that was exported from a different bank account", async () => {
     const { send } = await openHouse();
     await expect(
       send(["Buchungstag;Betrag;IBAN Kontoinhaber", `${day};5,00;${ANN}`]),

@@ -30,7 +30,7 @@ function addLogin(): string {
   return userId;
 }
 
-it("a backdated write-off is limited to the lowest debt that the payer has had since that day", async () => {
+it("a backdated write-off can't exceed the payer's lowest debt between its date and today", async () => {
   const { charge, balances } = await billing.openHouse();
   const { accountId: id } = await charge(25_000);
   await payCash(id, 25_000, day(-10));
@@ -47,7 +47,7 @@ it("a backdated write-off is limited to the lowest debt that the payer has had s
 });
 
 it.each(["statement", "cash"])(
-  "undoing a mistaken %s payment moves unassigned money to the oldest debt, but not money paid for a named invoice",
+  "undoing a mistaken %s payment reallocates other payments to the oldest debt, except those made for a specific invoice",
   async (mistake) => {
     const { charge, upload } = await billing.openHouse();
     const old = await charge(300);
@@ -101,7 +101,7 @@ describe("linking and unlinking payer accounts", () => {
     };
   }
 
-  it("a payment dated before an opening balance is not counted while linked, and counts again after unlinking", async () => {
+  it("a payment dated before an opening balance is ignored while the accounts are linked, and counts again after unlinking", async () => {
     const { owner, payerId, charge, upload, link, unlink, balances } = await openTwo();
     await call("billing.createOpeningBalance", { id: owner, day: day(-10), amount: 500 });
     const key = await charge(200, "Tom Tenant", { payerId });
@@ -117,7 +117,7 @@ describe("linking and unlinking payer accounts", () => {
     expect(await loadOpenAmounts(key)).toEqual([0]);
   });
 
-  it("after unlinking, a refund for an early release's invoice is not on the owner's statement", async () => {
+  it("after unlinking, the owner's account statement omits a refund for an invoice from an earlier release", async () => {
     const { owner, payerId, charge, link, unlink } = await openTwo();
     const fee = await charge(200, "Nora Reed", { accountId: owner });
     await accounts(billing.db).updateOne({ _id: owner }, { $set: { earlier: [fee.id] } });
@@ -137,7 +137,7 @@ describe("linking and unlinking payer accounts", () => {
     expect(closing).toBe(200);
   });
 
-  it("a user's export lists rejected links; deleting the user erases them and the reason for a withdrawn statement", async () => {
+  it("a user's data export lists their rejected account links, and deleting the user erases those links", async () => {
     const {
       id: buildingId,
       owner,
@@ -172,7 +172,7 @@ describe("bank files that cover the same day", () => {
       ...entries,
     ]).replace(IBAN, iban);
 
-  it("one payment in two spellings is booked once, also across the files of a ZIP archive", async () => {
+  it("a payment that two files spell differently is booked once, even if the files are in one ZIP archive", async () => {
     const { iban, upload } = await billing.openHouse();
     const files = {
       "a.xml": buildFile(iban, 0, FEE),
@@ -227,7 +227,7 @@ it.each([
   ["typed", [ANN]],
   ["learnt", []],
 ])(
-  "undoing a match from release 1.0.0 keeps a typed IBAN and removes a learnt one: %s",
+  "undoing a transfer match made by release 1.0.0 keeps a manually entered IBAN but removes a learned IBAN: %s",
   async (how, ibans) => {
     const { charge, upload } = await billing.openHouse();
     const { accountId: id, reference: text } = await charge(200);
@@ -239,7 +239,7 @@ it.each([
   },
 );
 
-it("a manually settled job bill is reopened when the statement with its payment is withdrawn", async () => {
+it("a marketplace job's bill that was settled manually is reopened when the bank statement with its payment is withdrawn", async () => {
   const { id: buildingId, upload, balances } = await billing.openHouse();
   const [id, now] = [newId(), billing.clock()];
   await billing.db.collection("job_bills").insertOne({

@@ -63,7 +63,7 @@ describe("reversals", () => {
     expect(await readAudit(id)).toEqual(["item_reversed", "item_reversed"]);
   });
 
-  it("the upgrade redates release 1.0.0's reversals once, and lists those that a closed period still lacks", async () => {
+  it("the upgrade corrects the dates of reversals made by release 1.0.0, and lists those that a closed period blocks", async () => {
     const { id, asManager, invoiceId, pay, reverse, upload, balances } =
       await openWithDebt();
     const early = await pay(700, day(-30));
@@ -133,7 +133,7 @@ describe("write-offs", () => {
     expect(await readAudit(house.id)).toEqual(["debt_written_off", "item_reversed"]);
   });
 
-  it("a credit note reduces the write-off first, so that the payer gets no credit", async () => {
+  it("a credit note on a written-off invoice reduces the write-off first, instead of giving the payer credit", async () => {
     const {
       asManager,
       invoiceId: id,
@@ -216,7 +216,7 @@ describe("fee runs", () => {
     };
   }
 
-  it("rejects issuing drafts after the plan's amount has changed, until the run is drafted again", async () => {
+  it("rejects issuing draft invoices after the fee plan's amount has changed, until the run is drafted again", async () => {
     const { change, preview, draft, issue, balances } = await openWithDrafts();
     await change({ amount: 25_000 });
     expect(await preview()).toMatchObject({
@@ -230,7 +230,7 @@ describe("fee runs", () => {
     expect(await balances()).toEqual({ receivable: 50_000, revenue: -50_000 });
   });
 
-  it("a run must be redrafted after a payer or the plan's dates have changed", async () => {
+  it("a run must be drafted again after a payer or the fee plan's dates have changed", async () => {
     const { asManager, run, occupancy, change, issue, list } = await openWithDrafts();
     await change({ to: "2026-02-28" });
     await expectRejection(issue(), "RUN_OUTDATED");
@@ -284,7 +284,7 @@ describe("fee runs", () => {
     expect(await listTotals()).toEqual([15_000, 45_000]);
   });
 
-  it("a plan's new amount that starts in a later period leaves earlier periods unchanged", async () => {
+  it("changing a fee plan's amount from a later period leaves earlier periods unchanged", async () => {
     const { change, preview } = await openWithDrafts();
     const readTotals = () =>
       Promise.all(
@@ -352,7 +352,7 @@ describe("fee runs", () => {
   });
 });
 
-it("rejects dates in the year 226 or ten years ahead, but accepts an ownership since 1961", async () => {
+it("rejects implausible dates (the year 226, ten years ahead), but accepts an ownership that began in 1961", async () => {
   const { id, accountId, asManager, addUnit, charge, pay, writeOff } =
     await openWithDebt();
   const unitId = addUnit("A1", { name: "Ann Oak" });
@@ -385,7 +385,7 @@ it("rejects dates in the year 226 or ten years ahead, but accepts an ownership s
   expect(await setOwnerFrom("1961-05-01")).toEqual({ changed: 1 });
 });
 
-it("crediting an invoice as a mistake cancels its reminder fees, while a goodwill credit note keeps its own date", async () => {
+it("a credit note for a mistaken invoice also cancels the invoice's reminder fees", async () => {
   const { id, asManager, charge, balances } = await billing.openHouse();
   await asManager("billing.updateBillingSettings", {
     id,

@@ -45,7 +45,7 @@ it.each([
   [310, "leaves 10, stays, note 150/150, leaves 12, = 0, stays, = 160"],
   [310, "note 30/30, writeOff 50, leaves 20, = 120"],
 ])(
-  "a March fee of €%d is corrected to the right debt after the steps: %s",
+  "fee corrections give the right debt for a March fee of €%d after these changes: %s",
   async (amount, story) => {
     const house = await openHouse({ payer: "tenant", amount: amount * 100 });
     const { contactId: id } = await house.addFlat("A1", { name: "Ann" });
@@ -85,7 +85,7 @@ it.each([
   },
 );
 
-it("rejects a correction whose discount for a credit note is missing, given twice, or above the note's amount", async () => {
+it("rejects a fee correction if a credit note's discount is missing, is given twice, or exceeds the credit note", async () => {
   const house = await openHouse();
   const { contactId } = await house.addFlat("A1", { name: "Ann" });
   await house.charge("2025-03");
@@ -107,7 +107,7 @@ it("rejects a correction whose discount for a credit note is missing, given twic
     });
 });
 
-it("a discount that the manager states replaces the discount that an earlier correction guessed", async () => {
+it("a discount entered by the manager replaces the discount that an earlier fee correction assumed", async () => {
   const house = await openHouse({ payer: "tenant" });
   const { contactId: id } = await house.addFlat("A1", { name: "Ann" });
   await house.charge("2025-03");
@@ -178,7 +178,7 @@ function computeDebts({ basis, amount, lastDay, shareFrom, notes }) {
 }
 
 it.each(histories)(
-  "with a plan by %s, both tenants' debts match a day-by-day calculation after %j and %j",
+  "with a fee plan by %s, both tenants' debts match an independent day-by-day calculation after the changes %j and %j",
   async (basis, first, steps) => {
     const facts = {
       basis,

@@ -43,7 +43,7 @@ describe("restoring a removed flat", () => {
     expect(await house.balances()).toEqual(["Ann 62000"]);
   });
 
-  it("re-entering the restored people reuses their records instead of duplicating them", async () => {
+  it("entering the flat's people again after the restore does not duplicate them", async () => {
     const house = await openCharged();
     const { userId } = await join(house.unitId, "Tim", { relation: "tenant" });
     await remove(house.unitId);
@@ -60,7 +60,7 @@ describe("restoring a removed flat", () => {
     });
   });
 
-  it("an owner with a user account is charged without a gap, in a single charge", async () => {
+  it("an owner with a user account gets one charge for the whole period, as if the flat had never been removed", async () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1");
     await join(unitId, "Lou");
@@ -83,7 +83,7 @@ describe("restoring a removed flat", () => {
     expect(await listPeople(house)).toMatchObject([{ name: "Ann", email: null }]);
   });
 
-  it("a second correction reverts the fees of the flat and of the flats that took over its share", async () => {
+  it("a fee correction after the restore returns all flats' fees to their amounts before the removal", async () => {
     const house = await openHouse({ basis: "share", amount: 62_000 });
     const { unitId } = await house.addFlat("A1", { name: "Ann" }, { share: 1 });
     await house.addFlat("A2", { name: "Ben" }, { share: 1 });
@@ -108,7 +108,7 @@ describe("restoring a removed flat", () => {
     expect(await previewCharges(house, APRIL)).toEqual(["Ann 31000"]);
   });
 
-  it("restoring from a later first day leaves a gap in the fees and restores no people", async () => {
+  it("restoring a flat from a later date charges nothing for the days in between, and does not restore its people", async () => {
     const house = await openCharged();
     await remove(house.unitId, { lastDay: "2025-03-31" });
     await records("restoreUnit", { id: house.unitId, firstDay: "2025-04-16" });
@@ -126,7 +126,7 @@ describe("a removed flat's last day", () => {
       rows: [{ unit: "A1", text: "Water", amount: 100, due }],
     });
 
-  it("imports find the removed flat up to its last day, and a new flat of the same name after that", async () => {
+  it("imports match the removed flat for dates up to its last day, and a new flat of the same name for later dates", async () => {
     const house = await openCharged();
     const { id, planId } = house;
     await remove(house.unitId, { lastDay: "2025-04-30" });
@@ -161,7 +161,7 @@ describe("a removed flat's last day", () => {
       expect((await importCharge(house, due)).charges).toMatchObject([{ name }]);
   });
 
-  it("a flat with a future last day keeps its people and accepts changes, and is removed automatically after that day", async () => {
+  it("a flat whose last day is in the future stays in normal use, and is removed automatically after that day", async () => {
     const house = await openCharged();
     const kept = await house.addFlat("A2", { name: "Ben" });
     const year = Number(billing.day().slice(0, 4)) + 1;
@@ -217,7 +217,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     [21_000, 500, [9_500, 9_500, 4_500, 9_500], [11_000, 10_000]],
     [3_000, 0, [20_000, 10_000, 5_000, 28_000], [3_000]],
   ])(
-    "offsets a credit note of %d against the removed days, and keeps a goodwill note of %d",
+    "when a move-out shortens the fee, a credit note of %d for the mistake is offset and a goodwill note of %d is kept",
     async (mistake, goodwill, owed, setOffs) => {
       const house = await openCharged({ name: "Ann" }, { payer: "tenant" });
       await credit(house, mistake, true);
@@ -256,7 +256,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     [33_000, false, "usedNoteIds", 60_000],
     [5_000, true, "usedNoteIds", 60_000],
   ])(
-    "after a move-out, a credit note of %d (mistake: %s) with the answer %s leaves %d to pay",
+    "after a move-out, a credit note of %d (mistake: %s) that the manager lists in %s leaves %d to pay",
     async (amount, isMistake, answer, owed) => {
       const house = await openRented();
       await credit(house, amount, isMistake);
@@ -274,7 +274,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     },
   );
 
-  it("offsets two credit notes that together were for the removed days", async () => {
+  it("offsets two credit notes that together refunded the days that are no longer charged", async () => {
     const house = await openRented();
     for (const amount of [15_000, 16_000]) await credit(house, amount, true);
     await house.change({ to: "2025-03-20" });
@@ -282,7 +282,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     expect(await house.balances()).toEqual(["Ann 60000"]);
   });
 
-  it("offsets only one of two credit notes that each equal the price of the removed days", async () => {
+  it("offsets only one of two credit notes that each equal the price of the days that are no longer charged", async () => {
     const house = await openRented();
     for (const _ of [1, 2]) await credit(house, 33_000, true);
     await house.change({ to: "2025-03-20" });
@@ -290,7 +290,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     expect(await house.balances()).toEqual(["Ann 27000"]);
   });
 
-  it("asks again about a replaced invoice's credit note until the manager has answered", async () => {
+  it("keeps asking whether to offset a replaced invoice's credit note until the manager has decided", async () => {
     const house = await openRented();
     await credit(house, 33_000);
     await credit(house, 5_000);
@@ -303,7 +303,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     expect(await house.balances()).toEqual(["Ann 37000"]);
   });
 
-  it("asks about no credit note if no day is removed, and rejects unknown or contradictory answers", async () => {
+  it("asks about credit notes only if charged days are removed, and rejects invalid or contradictory answers", async () => {
     const house = await openRented();
     await credit(house, 5_000, true);
     await bill("updatePlan", { id: house.planId, amount: 90_000 });
@@ -322,7 +322,7 @@ describe("fee corrections with credit notes and write-offs", () => {
   });
 
   it.each([true, false])(
-    "offsets a credit note once against a removed flat's days (note issued before the removal: %s)",
+    "a credit note is offset only once against the days after a flat's removal (note issued before the removal: %s)",
     async (isFirst) => {
       const house = await openCharged();
       if (isFirst) await credit(house, 25_000, true);
@@ -349,7 +349,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     [31_000, "Ann 37000"],
     [34_000, "Ann 40000"],
   ])(
-    "a price increase keeps a credit note on a fee of %d, unless the note reversed an overcharge",
+    "a credit note on a fee of %d still applies after a price increase, unless it only corrected an overcharge",
     async (amount, owed) => {
       const house = await openCharged({ name: "Ann" }, { amount });
       await bill("updatePlan", { id: house.planId, amount: 31_000 });
@@ -360,7 +360,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     },
   );
 
-  it("a write-off stays with its payer and its fee, and does not cover other debts", async () => {
+  it("after a correction, a write-off still applies only to the same payer and fee, not to other debts", async () => {
     const house = await openCharged();
     await house.charge("2025-02");
     await writeOff(house);
@@ -373,7 +373,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     expect(await house.balances()).toEqual(["Ann 40000", "Bert 0"]);
   });
 
-  it("does not restore a write-off that was reversed", async () => {
+  it("a correction does not bring back a write-off that was reversed", async () => {
     const house = await openCharged();
     const { id } = await writeOff(house);
     await sell(house);
@@ -392,7 +392,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     expect(await house.corrections()).toEqual([]);
   });
 
-  it("lists the new payer's manual invoices, except those for other days", async () => {
+  it("a correction lists invoices that were issued manually to the new payer, unless they cover a different period", async () => {
     const house = await openCharged();
     async function issueManualInvoice(name, text, period) {
       const buyer = { name, address: "1 Elm Street" };

@@ -10,6 +10,6 @@ import { feeStory, playFees } from "../../support/services/fee-model.ts";
 const world = await setUpBillingWithResidency();
 
 it.each(fc.sample(feeStory, { seed: 1046, numRuns: 3 }))(
-  "fees match the model, in whatever order dated changes are entered: %j",
+  "fees match an independent calculation, in whatever order the dated changes are entered: %j",
   (story) => playFees(world, story),
 );

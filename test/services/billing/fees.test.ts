@@ -98,7 +98,7 @@ it("rejects shares that don't total 100 %, an unknown unit or period, and two pa
 });
 
 describe("fee runs", () => {
-  it("a repeated run drafts only the missing invoices: after a new tenant, a discarded draft and a full credit note", async () => {
+  it("repeating a fee run drafts only the invoices that are missing, such as for a new tenant or a discarded draft", async () => {
     const { call, addUnit, occupancy, preview, draft, invoices } = await openWithPlan({
       payer: "tenant",
     });
@@ -166,7 +166,7 @@ describe("fee runs", () => {
   });
 });
 
-it("automatic plans are drafted or issued each month, and a blocked plan is reported once", async () => {
+it("automatic fee plans are drafted or issued each month, and a plan that can't be charged is reported once", async () => {
   const { id: buildingId, call, addUnit, occupancy } = await openWithPlan();
   addUnit("A1", { name: "Ann" });
   const plan = (name, more) => call("createPlan", { ...FEE, name, ...more });

@@ -52,7 +52,7 @@ it.each([
   ["share", "SHARE_MISSING"],
   ["area", "AREA_MISSING"],
 ])(
-  "the fee preview fails and names a unit that has no %s, unless the unit has its own amount",
+  "the fee preview fails and names the unit that has no %s, unless a fixed amount is set for that unit",
   async (basis, code) => {
     const { id, asManager, flat, occupancy, addUnit, preview, setAmount } =
       await openWithPlan(basis);
@@ -72,7 +72,7 @@ it.each([
   },
 );
 
-it("the period check warns of a flat without a payer, unless its fee is zero", async () => {
+it("the check before closing a period warns of a flat without a payer, unless the flat's fee is zero", async () => {
   const { addUnit, check, draft, issue, setAmount } = await openWithPlan();
   const unitId = addUnit("A2", { name: "Tom Tenant", relation: "tenant" });
   await issue(await draft());
@@ -83,7 +83,7 @@ it("the period check warns of a flat without a payer, unless its fee is zero", a
   expect((await check()).unchargedFees).toEqual([]);
 });
 
-it("the period check warns of fees that a change of owner has made wrong, until they are corrected", async () => {
+it("the check before closing a period warns of fees made wrong by a change of owner, until they are corrected", async () => {
   const { id, asManager, flat, check, draft, issue } = await openWithPlan();
   await issue(await draft());
   await issue(await draft("2026-04"));
@@ -104,14 +104,14 @@ it("the period check warns of fees that a change of owner has made wrong, until 
   expect((await check("2026-04-30")).warnings).not.toContain("fees_wrong");
 });
 
-it("the period check warns of fees that were issued for a month after their plan's end", async () => {
+it("the check before closing a period warns of fees issued for a month after the fee plan ended", async () => {
   const { asManager, plan, check, draft, issue } = await openWithPlan();
   await issue(await draft("2026-04"));
   await asManager("billing.updatePlan", { id: plan.id, to: "2026-03-31" });
   expect(await check("2026-04-30")).toMatchObject({ feeCorrections: 1 });
 });
 
-it("the period check warns of issued fees whose amount differs from the plan's", async () => {
+it("the check before closing a period warns of issued fees whose amount differs from the fee plan", async () => {
   const { flat, plan, check, draft, issue, setAmount } = await openWithPlan();
   await issue(await draft());
   expect((await check()).warnings).not.toContain("fees_wrong");
@@ -122,7 +122,7 @@ it("the period check warns of issued fees whose amount differs from the plan's",
   });
 });
 
-it("rejects issuing a single draft whose amount no longer matches its plan", async () => {
+it("rejects issuing a draft invoice whose amount no longer matches its fee plan", async () => {
   const { flat, draft, issue, setAmount } = await openWithPlan();
   const outdated = await draft();
   await setAmount(flat, 30);

@@ -75,7 +75,7 @@ it("the overview's totals match the debtor and receivable lists, and a write-off
   ]);
 });
 
-it("lists a month as uncharged until its fees are issued, and again after the run is credited", async () => {
+it("lists a month as uncharged until its fees are issued, and again after those invoices are cancelled by credit notes", async () => {
   const { id, asManager, addUnit } = await billing.openHouse();
   addUnit("A1", { name: "Ida Test" });
   const periods = [month(-1), month()];

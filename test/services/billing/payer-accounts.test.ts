@@ -22,7 +22,7 @@ async function openHouse() {
 }
 
 describe("payer accounts", () => {
-  it("a flat's buyer does not inherit the seller's debt, and a manager can merge two accounts of one payer", async () => {
+  it("a flat's buyer gets a separate account without the seller's debt, and a manager can merge duplicate accounts", async () => {
     const { call, addUnit } = await openHouse();
     const bea = { name: "Bea Buyer", from: "2026-02-01" };
     const units = [
@@ -63,7 +63,7 @@ describe("payer accounts", () => {
     expect(await debtors()).toEqual(["bea buyer 90000", "Sam Seller 25000"]);
   });
 
-  it("an account is still used and found by search after the payer's name, address and IBAN change", async () => {
+  it("a payer keeps the same account, and search still finds it, after their name, address and IBAN change", async () => {
     const { id, call, charge, asManager } = await openHouse();
     const { accountId } = await charge(100);
     const change = (fields) => call("updatePayerAccount", { id: accountId, ...fields });
@@ -131,7 +131,7 @@ describe("a payer's credit", () => {
     expect(await balances()).toEqual({ cash: 800, receivable: 600, revenue: -1_400 });
   });
 
-  it("a manager can match an open bank transfer to an invoice, but not a second time", async () => {
+  it("a manager can match an unmatched bank transfer to an invoice, but only once", async () => {
     const { call, charge, rests: loadOpenAmounts, upload } = await openHouse();
     const [first, second] = [await charge(1_000), await charge(1_000, "Otto Other")];
     await upload([{ amount: "77.00", text: "from a stranger" }]);
@@ -203,7 +203,7 @@ describe("opening balances", () => {
   });
 });
 
-it("the fault tests' account checker detects a missing posting, a missing allocation and an unbooked transfer", async () => {
+it("the account checker used by the fault tests detects a missing posting, a missing allocation and an unbooked transfer", async () => {
   const { call, charge } = await openHouse();
   await call("createOpeningBalance", {
     id: (await charge(500)).accountId,

@@ -65,7 +65,7 @@ async function openLinked() {
   };
 }
 
-it("lists an old link between a user and a payer account as unconfirmed until a contact entry or a manager confirms it", async () => {
+it("an old link between a user and a payer account is unconfirmed until the resident list or a manager confirms it", async () => {
   const { login, link, undecided, accountId } = await openLinked();
   login.entries.push({ unitId: login.unitId, name: NAME });
   expect(await undecided()).toEqual([]);
@@ -75,7 +75,7 @@ it("lists an old link between a user and a payer account as unconfirmed until a 
   expect(await undecided()).toEqual([]);
 });
 
-it("unlinking gives owner and tenant their own invoices and payments, and leaves the ledger unchanged", async () => {
+it("unlinking a tenant from the owner's account gives each their own invoices and payments, without changing the ledger", async () => {
   const house = await openLinked();
   const { number } = await house.chargeTenant(1_500);
   await house.upload([{ amount: "15.00", text: `Invoice ${number}` }]);
@@ -119,7 +119,7 @@ it("after unlinking, corrections of the owner's entries are posted to the owner'
   });
 });
 
-it("a manager can choose which entries move to the user's account, and can link again to choose differently", async () => {
+it("when unlinking, a manager chooses which entries move to the user's account, and can redo that choice", async () => {
   const house = await openLinked();
   const [cash, fee, key] = [
     await house.payCash(500),

@@ -71,7 +71,7 @@ describe("correcting a payer's name", () => {
     },
   );
 
-  it("a name corrected by an import keeps the account and makes existing drafts outdated", async () => {
+  it("correcting a name by import keeps the payer account, and marks existing draft invoices as outdated", async () => {
     const email = "anna@example.com";
     const house = await openCharged({ name: "Anna Meier", email });
     await removeRecordIds(house);
@@ -101,7 +101,7 @@ describe("correcting a payer's name", () => {
     expect(await house.balances()).toEqual(["Anna Mayer 31500"]);
   });
 
-  it("renaming a fee unit's payer keeps the account if their id is sent; without it, a new name is a new payer", async () => {
+  it("renaming a unit's payer keeps the account if the request has the payer's id, and otherwise creates a new payer", async () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1");
     const enter = (holder) =>
@@ -144,7 +144,7 @@ describe("identifying the payer", () => {
     expect(await house.balances()).toEqual(["Olga 62000"]);
   });
 
-  it("a person whom a fee unit lists twice gets one account", async () => {
+  it("a person who is listed twice as a unit's payer gets one account", async () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1");
     const holders = [
@@ -185,11 +185,11 @@ describe("identifying the payer", () => {
   });
 });
 
-describe("changing a contact's name together with its first day", () => {
+describe("changing a contact's name and start date together", () => {
   const bert = { name: "Bert Buyer", email: "bert@example.com", from: "2025-04-01" };
   const SEPARATE_BALANCES = ["Anna Meier 31000", "Bert Buyer 31000"];
 
-  it("a first day after the charged days means a sale, and the buyer gets none of the seller's invoices", async () => {
+  it("a start date after the days already charged counts as a sale, and the buyer gets none of the seller's invoices", async () => {
     const house = await openCharged();
     const [{ id }] = await house.invoices();
     await records("updateContact", { id: house.contactId, ...bert });
@@ -207,7 +207,7 @@ describe("changing a contact's name together with its first day", () => {
     expect(await previewCharges(house, MARCH)).toEqual(["Anna Meier 31000"]);
   });
 
-  it("the change also means a sale when it comes from an import or from a fee unit's payer list", async () => {
+  it("the change also counts as a sale when it is made by an import or in a unit's payer list", async () => {
     const listed = await openCharged({ name: "Anna Meier", email: bert.email });
     await records("importHouse", { id: listed.id, rows: [{ unit: "A1", ...bert }] });
     const entered = await openHouse();
@@ -227,7 +227,7 @@ describe("changing a contact's name together with its first day", () => {
     }
   });
 
-  it("a contact with a user account stays the same payer, and passes to the buyer once that residency has ended", async () => {
+  it("the change counts as a sale only after the residency of the contact's user account has ended", async () => {
     const house = await openHouse();
     const { unitId, contactId: id } = await house.addFlat("A1", { name: "Anna Meier" });
     const residency = await join(unitId, "Anna Meier");
@@ -247,52 +247,55 @@ describe("changing a contact's name together with its first day", () => {
     ]);
   });
 
-  describe.each(["contact", "import", "fee unit"])("changed through: %s", (way) => {
-    it.each([
-      [true, "2025-03-11", ["Anna Mayer 21000"], undefined],
-      [
-        false,
-        "2025-03-01",
-        ["Anna Mayer 31000", "Anna Meier 0"],
-        way === "import" ? "DETAIL_OF_PREDECESSOR" : undefined,
-      ],
-      [
-        undefined,
-        "2025-03-11",
-        ["Anna Mayer 21000", "Anna Meier 10000"],
-        "PERSON_REPLACED",
-      ],
-    ])(
-      "isSamePerson: %s decides between a correction and a sale",
-      async (isSamePerson, from, balances, code) => {
-        const anna = { name: "Anna Meier", email: "anna@example.com" };
-        const { id, unitId, contactId, ...house } = await openCharged(anna);
-        const change = { ...anna, name: "Anna Mayer", from };
-        const samePersonAnswer = isSamePerson === undefined ? {} : { isSamePerson };
-        const enter = (holder) =>
-          bill("putFeeUnits", { id, units: [{ unitId, holders: [holder] }] });
-        const { warnings } = await {
-          contact: () =>
-            records("updateContact", { id: contactId, ...change, ...samePersonAnswer }),
-          import: () =>
-            records("importHouse", {
-              id,
-              rows: [{ unit: "A1", ...change }],
-              ...samePersonAnswer,
-            }),
-          async "fee unit"() {
-            await enter(anna);
-            const [holder] = (await bill("listFeeUnits", { id })).items[0].holders;
-            return enter({ ...holder, ...change, ...samePersonAnswer });
-          },
-        }[way]();
-        await house.correct();
-        expect([await house.balances(), warnings?.[0].code]).toEqual([balances, code]);
-      },
-    );
-  });
+  describe.each(["contact", "import", "fee unit"])(
+    "the change is made through: %s",
+    (way) => {
+      it.each([
+        [true, "2025-03-11", ["Anna Mayer 21000"], undefined],
+        [
+          false,
+          "2025-03-01",
+          ["Anna Mayer 31000", "Anna Meier 0"],
+          way === "import" ? "DETAIL_OF_PREDECESSOR" : undefined,
+        ],
+        [
+          undefined,
+          "2025-03-11",
+          ["Anna Mayer 21000", "Anna Meier 10000"],
+          "PERSON_REPLACED",
+        ],
+      ])(
+        "the parameter isSamePerson (%s) decides whether the change is a name correction or a sale",
+        async (isSamePerson, from, balances, code) => {
+          const anna = { name: "Anna Meier", email: "anna@example.com" };
+          const { id, unitId, contactId, ...house } = await openCharged(anna);
+          const change = { ...anna, name: "Anna Mayer", from };
+          const samePersonAnswer = isSamePerson === undefined ? {} : { isSamePerson };
+          const enter = (holder) =>
+            bill("putFeeUnits", { id, units: [{ unitId, holders: [holder] }] });
+          const { warnings } = await {
+            contact: () =>
+              records("updateContact", { id: contactId, ...change, ...samePersonAnswer }),
+            import: () =>
+              records("importHouse", {
+                id,
+                rows: [{ unit: "A1", ...change }],
+                ...samePersonAnswer,
+              }),
+            async "fee unit"() {
+              await enter(anna);
+              const [holder] = (await bill("listFeeUnits", { id })).items[0].holders;
+              return enter({ ...holder, ...change, ...samePersonAnswer });
+            },
+          }[way]();
+          await house.correct();
+          expect([await house.balances(), warnings?.[0].code]).toEqual([balances, code]);
+        },
+      );
+    },
+  );
 
-  it("a correction mistaken for a sale can be undone, and an unusable isSamePerson is rejected", async () => {
+  it("a name correction that was mistaken for a sale can be undone, and isSamePerson is rejected where it can't apply", async () => {
     const { id, unitId, contactId, ...house } = await openCharged();
     const change = { id: contactId, name: "Anna Mayer", from: "2025-03-11" };
     await records("updateContact", change);
@@ -317,7 +320,7 @@ describe("changing a contact's name together with its first day", () => {
     [{ isSamePerson: true }, true],
     [{}, true],
   ])(
-    "with %o, the contact keeps its e-mail address and phone number: %s",
+    "after a name change with %o, the contact keeps the e-mail address and phone number: %s",
     async (answer, isKept) => {
       const { contactId: id } = await (await openHouse()).addFlat("A1", { name: "Anna" });
       const contactDetails = { email: `${id}@example.com`, phone: "+4915123456789" };
@@ -334,7 +337,7 @@ describe("changing a contact's name together with its first day", () => {
     [{ email: "bert@example.com" }, {}],
     [{}, { phone: null }],
   ])(
-    "undoing a sale made with %o restores the seller's e-mail and phone, except for %o",
+    "undoing a sale (buyer's details: %o) restores the seller's e-mail and phone, unless overridden (%o)",
     async (buyer, seller) => {
       const { contactId: id } = await (await openHouse()).addFlat("A1", { name: "Anna" });
       const contactDetails = { email: `${id}@example.com`, phone: "+4915123456789" };
@@ -361,7 +364,7 @@ describe("changing a contact's name together with its first day", () => {
     expect(await house.balances()).toEqual(SEPARATE_BALANCES);
   });
 
-  it("a first day before all charged days means a correction of the same person", async () => {
+  it("a start date before all days already charged counts as a name correction, not as a sale", async () => {
     const house = await openCharged();
     const id = house.contactId;
     await records("updateContact", { id, name: "Anna Mayer", from: "2015-05-01" });
@@ -384,7 +387,7 @@ describe("joint owners", () => {
     return house;
   }
 
-  it("the owner who was charged first pays until their last day, even if first days are changed later", async () => {
+  it("the joint owner who was charged first stays the payer until leaving, even if start dates are edited later", async () => {
     const house = await openJoint();
     expect(await previewCharges(house, APRIL)).toEqual(["Jan 31000"]);
     await records("updateContact", { id: house.contactId, from: "2018-01-01" });
@@ -396,7 +399,7 @@ describe("joint owners", () => {
     expect(await previewCharges(house, APRIL)).toEqual(["Jan 15500", "Jana 15500"]);
   });
 
-  it("the first owner keeps their days after the second was charged, and no account merge is suggested", async () => {
+  it("when one joint owner leaves and the other takes over, each pays for their own days on a separate account", async () => {
     const house = await openHouse();
     const { unitId, contactId: jan } = await house.addFlat("A1", { name: "Jan" });
     const { id: jana } = await house.list(unitId, { name: "Jana" });
@@ -421,7 +424,7 @@ describe("joint owners", () => {
     expect([await house.corrections(), await listSplitAccounts(house)]).toEqual([[], []]);
   });
 
-  it("seller and buyer are not treated as joint owners after a wrong last day cancelled all the seller's fees", async () => {
+  it("seller and buyer are not mistaken for joint owners after a wrong end date cancelled all the seller's fees", async () => {
     const house = await openCharged({ name: "Sam" });
     await house.list(house.unitId, { name: "Bea" });
     for (const to of ["2025-02-10", "2025-03-10"]) {
@@ -431,7 +434,7 @@ describe("joint owners", () => {
     expect(await house.balances()).toEqual(["Bea 21000", "Sam 10000"]);
   });
 
-  it("the owner with the earlier first day pays if nobody has been charged yet", async () => {
+  it("the joint owner with the earlier start date pays if neither has been charged yet", async () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1", { name: "Jan" });
     await house.list(unitId, { name: "Jana", from: "2015-05-01" });
@@ -447,7 +450,7 @@ describe("joint owners", () => {
   });
 });
 
-describe("payers entered directly on a fee unit", () => {
+describe("payers entered manually in a unit's fee settings", () => {
   const [OLGA, TOM] = [{ name: "Olga" }, { name: "Tom", relation: "tenant" }];
 
   it.each([
@@ -474,7 +477,7 @@ describe("payers entered directly on a fee unit", () => {
       [{ ...OLGA, relation: "owner" }, TOM],
       ["Olga", "Tom"],
     ],
-  ])("the entered payer %s", async (_, listed, holders, payers) => {
+  ])("the manually entered payer %s", async (_, listed, holders, payers) => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1");
     for (const person of listed) await house.list(unitId, person);
@@ -493,7 +496,7 @@ describe("payers entered directly on a fee unit", () => {
     );
   });
 
-  it("without a plan for tenants, entering a payer gives a warning only if that payer is the tenant", async () => {
+  it("if no fee plan charges tenants, entering the tenant as payer gives a warning, but entering someone else does not", async () => {
     const { id, addFlat } = await openHouse();
     const { unitId } = await addFlat("A1", TOM);
     for (const [holder, code] of [
@@ -506,7 +509,7 @@ describe("payers entered directly on a fee unit", () => {
     }
   });
 
-  it("an entered payer keeps paying the tenants' plan that they were already charged for", async () => {
+  it("a manually entered payer keeps paying a fee plan for tenants if they were already charged under it", async () => {
     const house = await openHouse({ payer: "tenant" });
     const { unitId } = await house.addFlat("A1", TOM);
     await house.list(unitId, { ...OLGA, relation: "owner" });
@@ -580,7 +583,7 @@ describe("accounts that release 1.2.0 split after a name change", () => {
   }
 
   it.each([false, true])(
-    "split accounts are listed until they are merged (fees corrected first: %s)",
+    "a payer's duplicate accounts are listed until they are merged (fees corrected first: %s)",
     async (isFollowed) => {
       const house = await openSplit();
       expect(await listSplitAccounts(house)).toMatchObject([
@@ -599,7 +602,7 @@ describe("accounts that release 1.2.0 split after a name change", () => {
     },
   );
 
-  it("a manager can mark a split account as separate, which removes it from the list", async () => {
+  it("a manager can mark a suspected duplicate account as a different person, which removes it from the list", async () => {
     const house = await openSplit();
     const [{ accountId: id }] = await listSplitAccounts(house);
     await bill("updatePayerAccount", { id, isSeparate: true });
@@ -651,7 +654,7 @@ describe("removed flats", () => {
     },
   );
 
-  it("for a flat removed under release 1.2.0, a correction takes the owner from the invoices", async () => {
+  it("for a flat removed under release 1.2.0, a fee correction identifies the owner from earlier invoices", async () => {
     const house = await openCharged();
     await records("retireUnit", {
       id: house.unitId,
@@ -741,7 +744,7 @@ describe("a sale that is recorded late", () => {
     [31_000, true, 10_000],
     [31_000, false, 7_000],
   ])(
-    "a €30 credit note on a fee of %d cents is kept, unless it covers an overcharge or the buyer's days (mistake: %s)",
+    "a €30 credit note on a fee of %d cents still applies, unless it refunded an overcharge or the buyer's days (mistake: %s)",
     async (amount, isMistake, owed) => {
       const house = await openCharged({ name: "Anna" }, { amount });
       await bill("updatePlan", { id: house.planId, amount: 31_000 });
@@ -785,7 +788,7 @@ describe("a sale that is recorded late", () => {
   });
 });
 
-it("a plan's changed amount is applied to issued fees only when the correction names the run", async () => {
+it("a fee plan's new amount applies to issued fees only if the correction is requested with their runId", async () => {
   const house = await openCharged();
   await bill("updatePlan", { id: house.planId, amount: 40_000 });
   expect(await house.corrections()).toEqual([]);
@@ -793,7 +796,7 @@ it("a plan's changed amount is applied to issued fees only when the correction n
   expect(await house.balances()).toEqual(["Anna Meier 40000"]);
 });
 
-it("a buyer recorded late pays the original price, until a correction names the run", async () => {
+it("the buyer pays the originally charged price, unless a correction is requested with the runId", async () => {
   const house = await openCharged({ name: "Anna" });
   await bill("updatePlan", { id: house.planId, amount: 62_000 });
   await records("updateContact", { id: house.contactId, to: "2025-03-10" });
@@ -804,7 +807,7 @@ it("a buyer recorded late pays the original price, until a correction names the 
   expect(await house.balances()).toEqual(["Anna 20000", "Bert 42000"]);
 });
 
-it("an area change without a date does not affect an issued period that is corrected later", async () => {
+it("an undated change of a flat's area does not affect an already invoiced period, even in a later correction", async () => {
   const period = today.slice(0, 7);
   const house = await openHouse({ basis: "area", amount: 100 });
   const { unitId } = await house.addFlat("A1", { name: "Ann" });
@@ -818,7 +821,7 @@ it("an area change without a date does not affect an issued period that is corre
   expect(await house.preview(period)).toMatchObject({ total: 10_000, mispriced: 0 });
 });
 
-it("backdating a flat's area keeps the areas of earlier periods", async () => {
+it("a backdated change of a flat's area does not affect the periods before its date", async () => {
   const house = await openHouse({ basis: "area", amount: 600 });
   const { unitId } = await house.addFlat("A1", { name: "Ann" });
   for (const [area, from] of [
@@ -838,7 +841,7 @@ it("backdating a flat's area keeps the areas of earlier periods", async () => {
   expect(await Promise.all(totals)).toEqual([30_000, 60_000, 30_000]);
 });
 
-describe("moves", () => {
+describe("moving in and out", () => {
   it("a move within the building splits the fee between the two flats on the day of the move", async () => {
     const house = await openHouse({ payer: "tenant" });
     const [from, to] = [await house.addFlat("A1"), await house.addFlat("A2")];
@@ -860,7 +863,7 @@ describe("moves", () => {
 });
 
 describe("residents who join with a code", () => {
-  it("a listed tenant who joins is not charged again, and no correction is needed", async () => {
+  it("a tenant who is already on the resident list is not charged again after joining", async () => {
     const house = await openHouse({ payer: "tenant" });
     const email = "una@example.com";
     const { unitId } = await house.addFlat("A1", {
@@ -877,7 +880,7 @@ describe("residents who join with a code", () => {
     });
   });
 
-  it("a user who types the owner's name is only suggested for the owner's account, not linked to it", async () => {
+  it("a user who joins under the owner's name is suggested as a match for the owner's account, but not linked automatically", async () => {
     const house = await openCharged({ name: "Nora" });
     const { userId } = await join(house.unitId, "Nora", { relation: "tenant" });
     const [{ id: accountId, payerId }] = await house.accounts();

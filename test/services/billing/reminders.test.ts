@@ -55,7 +55,7 @@ async function openWithInvoice(settings = {}) {
 }
 
 describe("automatic reminders", () => {
-  it("a reminder waits until bank statements cover the due day and no transfer is left open", async () => {
+  it("a reminder waits until bank statements are imported up to the due date and all transfers are matched", async () => {
     const { asManager, id, upload, bookBank, reminders, list, end } =
       await openWithInvoice();
     const [issuedOn, dueOn] = [day(), day(4)];
@@ -77,7 +77,7 @@ describe("automatic reminders", () => {
     await end();
   });
 
-  it("a second reminder waits until bank statements cover the day of the first and no later transfer is open", async () => {
+  it("a second reminder waits until bank statements are imported up to the first reminder and later transfers are matched", async () => {
     const { upload, bookBank, reminders, list, end } = await openWithInvoice({
       reminderDays: [3, 10],
     });
@@ -115,7 +115,7 @@ describe("automatic reminders", () => {
     await end();
   });
 
-  it("a reopened invoice is reminded, and its last reminder is repeated without a second fee", async () => {
+  it("a reopened invoice gets its last reminder again, without a second reminder fee", async () => {
     const { asManager, invoice, levels, end } = await openWithInvoice();
     const cash = { id: invoice.id, way: "cash", day: day() };
     const pay = () => asManager("billing.createReceipt", cash);
@@ -184,7 +184,7 @@ describe("automatic reminders", () => {
     await end();
   });
 
-  it("a payer without an e-mail address is marked as due a letter until the manager reminds them by letter", async () => {
+  it("a payer without an e-mail address is flagged as needing a letter until the manager records a reminder by letter", async () => {
     const { id: buildingId, asManager } = await billing.openHouse();
     await asManager("billing.updateBillingSettings", {
       id: buildingId,
@@ -241,7 +241,7 @@ it("an invoice that an earlier release made due at noon becomes overdue only at 
   expect((await asManager("billing.getInvoice", { id })).status).toBe("overdue");
 });
 
-it("filters invoices by flat, payer, number, dates and status, and returns only those that the caller may see", async () => {
+it("the invoice list filters by flat, payer, number, dates and status, and shows only what the caller may see", async () => {
   const {
     id: buildingId,
     manager,
@@ -306,7 +306,7 @@ describe("reminder fees", () => {
     expect([await owed(chargedOn), await owed()]).toEqual([0, 0]);
   });
 
-  it("an unjustified fee from an earlier release is cancelled when the payer's next invoice is issued", async () => {
+  it("a reminder fee that an earlier release charged wrongly is cancelled when the payer's next invoice is issued", async () => {
     const { accountId, payByBank, charge, owed, end } = await openWithInvoice();
     const paidOn = day();
     await advanceDays(13);
@@ -367,7 +367,7 @@ it("a later payment reduces a write-off, and reversing the payment restores the 
   });
 });
 
-it("with checkRecorded, rejects a receipt or repayment that looks like a duplicate", async () => {
+it("with the option checkRecorded, rejects recording a payment or repayment that looks like a duplicate", async () => {
   const { asManager, accountId: id, invoice, charge, end } = await openWithInvoice();
   await end();
   const cash = { way: "cash", day: day(), amount: 100, checkRecorded: true };
@@ -393,7 +393,7 @@ it("with checkRecorded, rejects a receipt or repayment that looks like a duplica
   );
 });
 
-it("the reminder letter for an opening balance names the flat and the contact, and its reference matches the payment", async () => {
+it("a reminder letter for an opening balance names the flat and the manager, and has a working payment reference", async () => {
   const {
     id: buildingId,
     asManager,

@@ -46,7 +46,7 @@ async function openHouse() {
   return { ...house, accountId, pay };
 }
 
-it("a snapshot hides later postings from find, findOne, aggregate and count, even in parallel", async () => {
+it("reads in a snapshot (find, findOne, aggregate, count) don't see postings written later, even when run in parallel", async () => {
   const { id: buildingId, pay } = await openHouse();
   const read = (db) => {
     const postings = db.collection(POSTINGS);
@@ -67,7 +67,7 @@ it("a snapshot hides later postings from find, findOne, aggregate and count, eve
   expect([before[3], (await readSnapshot(billingDb, read))[3]]).toEqual([2, 4]);
 });
 
-it("reports never show a payment that is being booked as prepaid", async () => {
+it("reports never count a payment as a prepayment while it is still being booked", async () => {
   const { id, accountId, manager, pay } = await openHouse();
   const prepaid = await readWhile(pay, {
     debtors: async () =>

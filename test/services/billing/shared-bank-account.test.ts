@@ -73,7 +73,7 @@ describe("a bank account that two buildings share", () => {
     expect(await loadOpenAmounts(stan)).toEqual([0, 0]);
   });
 
-  it('a transfer is held as "elsewhere" when its sender\'s name matches a payer of the other building only', async () => {
+  it('a transfer is held for review as "elsewhere" if its sender\'s name matches a payer only in the other building', async () => {
     const { elm, oak } = await openSharedAccount();
     await oak.charge(31_000, "Lena Holz");
     for (const house of [elm, oak])
@@ -84,7 +84,7 @@ describe("a bank account that two buildings share", () => {
     ]);
   });
 
-  it("a transfer booked in one building can't be booked in the other until it is released or withdrawn", async () => {
+  it("a transfer booked in one building can't be booked in the other until the first booking is undone", async () => {
     const { elm, oak, stan } = await openSharedAccount();
     const statement = await elm.send(
       stansEntry(250, "Fee for März", { reference: "B1" }),

@@ -84,7 +84,7 @@ describe("importing opening balances", () => {
     expect(await listSteps()).toEqual(["opening_balances_imported"]);
   });
 
-  it("with replace, a new import fully undoes balances that had the wrong sign and date", async () => {
+  it("importing with the option `replace` fully undoes earlier balances that had the wrong sign and date", async () => {
     const { sendBalances, balances } = await openHouse();
     const csv = "flat,balance\n1,-80.00\n2,30.00";
     await sendBalances(csv, { day: "2026-02-01" });
@@ -98,7 +98,7 @@ describe("importing opening balances", () => {
     expect(await balances(day)).toEqual({});
   });
 
-  it("reads the sign from a debit/credit column, and reads a balance next to its debit and credit sums", async () => {
+  it("reads the sign from a debit/credit column, and finds the balance column next to debit and credit totals", async () => {
     const { sendBalances } = await openHouse();
     for (const csv of [
       "WE;Saldo;S/H\n1;8,00;S\n2;3,00;H",
@@ -127,7 +127,7 @@ describe("importing opening balances", () => {
 });
 
 describe("importing per-unit amounts", () => {
-  it("an imported amount applies from its period until the next imported change", async () => {
+  it("an imported amount applies from its start period until a later imported amount replaces it", async () => {
     const { sendAmounts, preview, listSteps } = await openHouse();
     expect(await sendAmounts("2026-01", "1;5,00", true)).toMatchObject({
       changes: [{ unitName: "1", before: 10_000, amount: 500 }],
@@ -153,7 +153,7 @@ describe("importing per-unit amounts", () => {
     expect(await listAccounts()).toEqual(["Ann Müller 25000", "Bob Baker 10000"]);
   });
 
-  it("rejects negative or contradictory amounts, and any import for a plan that divides by shares", async () => {
+  it("rejects negative or contradictory amounts, and rejects any import for a share-based fee plan", async () => {
     const { id, asManager, sendAmounts } = await openHouse();
     for (const rows of ["1;-5,00", "1;5,00\n1;6,00"])
       await expect(sendAmounts("2026-03", rows)).rejects.toMatchObject({
@@ -170,7 +170,7 @@ describe("importing per-unit amounts", () => {
   });
 });
 
-it("unit figures show each unit's own fees, and count a payer's other debts for only one of their units", async () => {
+it("listUnitFigures shows each unit's own fees, and counts a payer's other debts for only one of the payer's units", async () => {
   const { id, asManager, plan, occupancy, sendBalances } = await openHouse();
   const unitIds = occupancy.units.map((unit) => unit.id);
   const list = async () =>
@@ -252,7 +252,7 @@ describe("tables with several amount columns", () => {
     ]);
   });
 
-  it("marks no column as the amount when the table is rejected for a missing column", async () => {
+  it("suggests no amount column when the table is rejected because a column is missing", async () => {
     const { sendBalances } = await openHouse();
     const csv = "Was;Soll;Ist;Differenz\n1;3000;2750;250";
     const errorData = await sendBalances(csv).catch(({ data }) => data);
@@ -263,7 +263,7 @@ describe("tables with several amount columns", () => {
     });
   });
 
-  it("accepts the balance column without a choice only if it equals debit minus credit, in either sign", async () => {
+  it("picks the balance column automatically only if it equals the difference between debit and credit", async () => {
     const { sendBalances } = await openHouse();
     const send = (balance) =>
       sendBalances(`Wohnung;Soll;Haben;Saldo\n1;3.000,00;2.750,00;${balance}`, {
@@ -294,7 +294,7 @@ it("importing the same opening balances again changes nothing after two accounts
   expect((await balances()).receivable).toBe(35_000);
 });
 
-it("issues negative imported charges as credit notes, and crediting the run undoes them", async () => {
+it("negative imported charges become credit notes, which are undone when the fee run is credited", async () => {
   const { id, asManager, balances, listAccounts } = await openHouse();
   const csv =
     "unit,text,amount,due\n1,Heating,-45.00,2026-03-31\n1,Key,10.00,2026-03-31\n2,Heating,60.00,2026-03-31";
@@ -312,7 +312,7 @@ it("issues negative imported charges as credit notes, and crediting the run undo
   expect(await send()).toMatchObject({ added: 3 });
 });
 
-it("lists the debtors as of a past day, and a flat's invoices include its payer's invoices that name no flat", async () => {
+it("lists debtors as of a past day, and lists a payer's invoices that name no flat under the payer's flat", async () => {
   const { id, asManager, occupancy, sendBalances, charge } = await openHouse();
   await sendBalances("unit,amount\n1,300\nGarage,-20");
   const accounts = (await asManager("billing.listPayerAccounts", { id })).items;
@@ -344,7 +344,7 @@ it("lists the debtors as of a past day, and a flat's invoices include its payer'
   ]);
 });
 
-it("a debtor's oldest due date is that of the opening balance until it is paid", async () => {
+it("an unpaid opening balance counts as the debtor's oldest due date", async () => {
   const { id, asManager, sendBalances, charge } = await openHouse();
   await sendBalances("unit,amount\n1,300");
   const [{ accountId }] = (await asManager("billing.listDebtors", { id })).items;
@@ -371,7 +371,7 @@ it("a debtor's oldest due date is that of the opening balance until it is paid",
   expect(await listDue()).toEqual(Array(4).fill([dueAt, 1]));
 });
 
-it("an automatic plan drafts a blocked period once the area is imported, even if the plan then gets an end date", async () => {
+it("an automatic fee plan that was blocked by a missing area drafts the missed period once the area is imported", async () => {
   const { id, asManager, addUnit } = await billing.openHouse();
   const unitId = addUnit("1", { name: "Ida Test" });
   const plan = await asManager("billing.createPlan", {
@@ -416,7 +416,7 @@ describe("importing a list of charges", () => {
     };
   }
 
-  it("drafts exactly what the dry run showed, only once, and for whoever owns the flat on the due day", async () => {
+  it("drafts the previewed charges exactly once, each for the flat's owner on the due date", async () => {
     const { asManager, send, listInvoices } = await open();
     const csv = [
       "Nachzahlungen",
@@ -518,7 +518,7 @@ describe("importing a list of charges", () => {
   });
 });
 
-it("warns when a status column may hold the balances' signs, and remembers the caller's answer", async () => {
+it("warns if a status column may distinguish debts from credits, and remembers how the caller maps it", async () => {
   const { id, asManager, addUnit } = await billing.openHouse();
   for (const name of ["1", "2"]) addUnit(name, { name: `Owner ${name}` });
   const send = (first, second, options = {}) =>

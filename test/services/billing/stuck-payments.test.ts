@@ -55,7 +55,7 @@ async function findStuckReason(id) {
   return items.find(({ payment }) => payment.id === id)?.reason;
 }
 
-it("lists the one unrefunded payment among 600 good ones, refunds nothing, and rechecks only that payment", async () => {
+it("finds the one payment with a missing refund among 600 correct payments, without refunding it automatically", async () => {
   const id = await storePayments({ bought: "no" });
   await storePayments({}, {}, 600);
   expect(await findStuckReason(id)).toBe(
@@ -86,7 +86,7 @@ it.each([
   expect(await findStuckReason(await storePayments(use, fields))).toBeUndefined();
 });
 
-it("lists a payment when its booking is later cancelled, until the refund has reached the provider", async () => {
+it("lists a payment as stuck after its booking is cancelled, until the refund has reached the payment provider", async () => {
   const paymentId = await storePayments({ isFinal: false });
   expect(await findStuckReason(paymentId)).toBeUndefined();
   uses.set(paymentId, { refundAmount: 600 });
@@ -115,7 +115,7 @@ it.each([
   [200, "cancellation", "manager", "4.00"],
   [200, "goodwill", "provider", "4.00"],
 ])(
-  "after a refund of %i cents for %s by the %s, lists and refunds the missing €%s of the €6 due",
+  "after an earlier refund of %i cents (reason: %s, by: %s), €%s of a promised €6 refund is still owed and can be refunded",
   async (amount, reason, by, missing) => {
     const id = await storePayments({ refundAmount: 600 }, { refundedAmount: amount });
     await refunds(billing.db).insertOne({
@@ -136,7 +136,7 @@ it.each([
   },
 );
 
-it("an operator can resolve a stuck payment as kept, but can't refund a payment that is not stuck", async () => {
+it("an operator can resolve a stuck payment by keeping the money, but can't refund a payment that is not stuck", async () => {
   const resolve = (id, outcome) =>
     asOperator("billing.resolvePayment", { id, outcome, reason: "Paid back in cash." });
   const id = await storePayments({ bought: "no" });
@@ -151,7 +151,7 @@ it("an operator can resolve a stuck payment as kept, but can't refund a payment 
   });
 });
 
-it("a resumed saga's refund-due job stays until the marketplace responds", async () => {
+it("after a saga is resumed, the background job `refund-due` stays queued until the marketplace service responds", async () => {
   const subject = { type: "quote" as const, id: newId() };
   const paymentId = await storePayments({}, { subject });
   const findJob = () => billing.db.collection("jobs").findOne({ kind: "refund-due" });
@@ -224,7 +224,7 @@ it.each([
   ["before", "error", false, 400],
   ["before", "goodwill", false, 600],
 ])(
-  "a refund of €2 %s the cancellation, for %s (cancellation time known: %s), leaves %i cents to refund",
+  "a €2 refund %s a booking's cancellation (reason: %s, cancellation time known: %s) leaves %i cents to refund",
   async (when, reason, hasTime, promised) => {
     const booking = await bookForCancelling(hasTime);
     if (when === "before") await booking.refund(200, reason);
@@ -240,7 +240,7 @@ it.each([
   ["this release", {}],
   ["release 1.6.0", { isKept: "" }],
 ])(
-  "refunds nothing after an operator has resolved the payment as kept in %s",
+  "refunds nothing after an operator has decided, in %s, to keep the money",
   async (_, $unset) => {
     const booking = await bookForCancelling();
     await booking.cancel();
@@ -254,7 +254,7 @@ it.each([
   },
 );
 
-it("refunds a cancellation from before the upgrade whose event arrives after the check has closed the payment", async () => {
+it("refunds a booking cancelled before the upgrade, even if the event arrives after the payment was checked as not stuck", async () => {
   const booking = await bookForCancelling(false);
   await booking.refund(600, "error");
   await refunds(billing.db).updateOne(
@@ -270,7 +270,7 @@ it("refunds a cancellation from before the upgrade whose event arrives after the
   expect(await booking.refunded()).toBe(1_200);
 });
 
-it("an operator can resolve a stuck payment whose job's completion event was lost", async () => {
+it("an operator can resolve a payment that is stuck because the marketplace job's completion event was lost", async () => {
   billing.answers["marketplace.listPaymentUses"] = ({ payments: asked }) => ({
     uses: asked.map(({ paymentId }) => ({
       paymentId,

@@ -41,7 +41,7 @@ async function openHouse() {
 }
 
 describe("matching an incoming transfer", () => {
-  it("a transfer with a neighbour's invoice number is held as a conflict, and the sender's invoice is suggested first", async () => {
+  it("a transfer with a neighbour's invoice number is held for review, and the sender's own invoice is suggested first", async () => {
     const { asManager, ann, bob, receive, readIbans } = await openHouse();
     await receive({ amount: "10", iban: BOB, text: `${bob.reference}` });
     const { id, held } = await receive({
@@ -72,7 +72,7 @@ describe("matching an incoming transfer", () => {
     expect(await readIbans(ann)).toEqual([]);
   });
 
-  it("a transfer from a known IBAN is held if its amount is a neighbour's debt, unless it is the payer's usual amount", async () => {
+  it("a transfer from a known IBAN is held for review if its amount equals a neighbour's debt and is unusual for the sender", async () => {
     const { ann, charge, receive } = await openHouse();
     await charge(18_000, "Carl Cook");
     await receive({ amount: "180", iban: ANN, text: `${ann.reference}` });
@@ -84,7 +84,7 @@ describe("matching an incoming transfer", () => {
 });
 
 describe("IBANs of payer accounts", () => {
-  it("a learned IBAN is removed when the last transfer that was matched by reference is released", async () => {
+  it("an IBAN learned from matched transfers is forgotten when the last of those matches is undone", async () => {
     const { ann, receive, release, readIbans } = await openHouse();
     const quoted = { iban: ANN, text: `${ann.reference}` };
     const first = await receive({ amount: "1", ...quoted });
@@ -96,7 +96,7 @@ describe("IBANs of payer accounts", () => {
     expect(await readIbans(ann)).toEqual([]);
   });
 
-  it("an IBAN that a manager entered stays when a transfer is released", async () => {
+  it("an IBAN that a manager entered is kept when a transfer's match is undone", async () => {
     const { asManager, ann, receive, release, readIbans } = await openHouse();
     await asManager("billing.updatePayerAccount", {
       id: `${ann.accountId}`,
@@ -108,7 +108,7 @@ describe("IBANs of payer accounts", () => {
 });
 
 describe("journal export", () => {
-  it("each line of a payment names its invoices, and the lines don't change after the day is closed", async () => {
+  it("a payment's journal lines name the invoices that it paid, and don't change after the period is closed", async () => {
     const { id, asManager, ann, bob, charge, receive, release, readJournal } =
       await openHouse();
     const transfer = await receive({

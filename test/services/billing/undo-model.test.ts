@@ -182,7 +182,7 @@ const rounds = fc.record({
 const onePerKind = { minLength: KINDS.length, maxLength: KINDS.length };
 
 it(
-  "undoing a mistake restores the books on every open day, and changes no closed day",
+  "undoing a mistake restores the ledger balances of every day in the open period, and changes no closed period",
   async () => {
     const property = fc.asyncProperty(
       fc.shuffledSubarray(KINDS, onePerKind),

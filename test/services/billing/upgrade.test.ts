@@ -44,7 +44,7 @@ describe("flats that were removed under release 1.2.0", () => {
     expect(await readBalances(id)).toEqual(EXPECTED_BALANCES);
   });
 
-  it("a correction fixes the wrong charges caused by entering the owners under release 1.3.0", async () => {
+  it("a fee correction fixes the wrong charges that arose when the owners were entered again under release 1.3.0", async () => {
     const id = await findBuilding("Followed");
     expect(await readBalances(id)).toContain("Rita Owner 99000");
     const { corrections } = await bill("correctFees", { id });
@@ -102,7 +102,7 @@ describe("upgrade of a bank account that two buildings shared under release 1.2.
   const hasDoubtful = async (id) =>
     (await bill("listAllTransfers", { buildingIds: [id], status: "open" })).hasDoubtful;
 
-  it("the migration closes open transfers that the other building has booked, can resume, and posts nothing", async () => {
+  it("the migration closes unmatched transfers that the other building has already booked, without posting anything", async () => {
     const postings = await dump("postings");
     expect(await listOpenTexts(linden3)).toHaveLength(4);
     expect(await hasDoubtful(linden3)).toBe(false);
@@ -122,7 +122,7 @@ describe("upgrade of a bank account that two buildings shared under release 1.2.
     expect(await dump("transfers")).toEqual(afterFirstRun);
   });
 
-  it("lists as doubtful only the transfers that fit the other building or are booked twice", async () => {
+  it("lists a booked transfer as doubtful only if it fits the other building or is booked in both", async () => {
     expect([await listDoubts(linden1), await listDoubts(linden3)]).toEqual([
       ["Fee Linden 3: fits_other Linden 3", "Fee: booked_twice Linden 3"],
       ["Fee: booked_twice Linden 1"],
@@ -140,7 +140,7 @@ describe("upgrade of a bank account that two buildings shared under release 1.2.
     });
   });
 
-  it("releasing a twice-booked transfer in one building marks it as ignored there and clears the doubt", async () => {
+  it("undoing one booking of a transfer booked in both buildings removes the transfer from the doubtful list", async () => {
     const id = await find(linden3, "Fee");
     await expect(bill("keepTransfer", { id })).rejects.toMatchObject({
       code: "TRANSFER_BOOKED_ELSEWHERE",
@@ -152,7 +152,7 @@ describe("upgrade of a bank account that two buildings shared under release 1.2.
     ]);
   });
 
-  it("a transfer that a manager keeps stays off the doubtful list, and can still be released", async () => {
+  it("a transfer whose booking a manager confirms stays off the doubtful list, and the booking can still be undone", async () => {
     const id = await find(linden1, "Fee Linden 3");
     await bill("keepTransfer", { id });
     await migrate();

@@ -96,7 +96,7 @@ it.each([
   ["no_show", HOUR_MS / 2],
   ["completed", 30 * DAY_MS],
 ])(
-  "a booking without a check-in becomes %s if its timer runs %i ms after its start",
+  "a booking without a check-in gets the status %s if the check-in timer fires %i ms after the booking's start",
   async (status, ms) => {
     const checkIn = { opensMinutesBefore: 15, closesMinutesAfter: 15 };
     const hour = await openRoom(`Gym ${status}`, 0, { checkIn });
@@ -149,7 +149,7 @@ describe("finishing a booking early", () => {
     booking.clock.advance(Date.parse(time) - booking.clock().getTime());
   const asBob = booking.as(newResident(buildingId, unitId));
 
-  it("frees the remaining time after the buffer, offers it to the waiting list, and refunds nothing", async () => {
+  it("frees the remaining time except for the buffer, offers it to the waiting list, and refunds nothing", async () => {
     const { resourceId, from } = await openRoom("Studio", 500, {
       bufferAfterMinutes: 60,
     });
@@ -239,7 +239,7 @@ describe("upcoming bookings", () => {
     });
   });
 
-  it("availability ignores the booking that is being moved, both for its slot and for the quota", async () => {
+  it("when a booking is being moved, availability counts neither its slot as taken nor the booking against the quota", async () => {
     const hour = await openRoom("Bath", 0, { quotaPerWeek: 1, slotMinutes: 60 });
     const { id: movedBookingId } = await asAnn("booking.create", hour);
     await asAnn("booking.create", postpone(hour, 168));
@@ -269,7 +269,7 @@ describe("upcoming bookings", () => {
   });
 });
 
-it("reports a resource's usage as a share of its opening hours times its capacity", async () => {
+it("reports a resource's usage as a share of its total capacity during opening hours", async () => {
   booking.answers["residency.getBuilding"].timeZone = "Asia/Tokyo";
   const id = newId();
   const asManager = booking.as(newActor("manager", id));

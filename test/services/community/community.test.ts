@@ -66,7 +66,7 @@ it("hides a post that moderation flags, and opens a moderation case", async () =
   ]);
 });
 
-it("an advisory flag opens a moderation case but leaves the post visible", async () => {
+it("an advisory moderation verdict opens a moderation case but leaves the post visible", async () => {
   const { id, revision } = await post("Some people");
   const before = (await community.published("moderation_case.created")).length;
   await community.deliver("ai.moderation_result", {
@@ -84,7 +84,7 @@ it("an advisory flag opens a moderation case but leaves the post visible", async
   expect(await community.published("moderation_case.created")).toHaveLength(before + 1);
 });
 
-it("does not publish an announcement that has expired by the time its delayed timer runs", async () => {
+it("a scheduled announcement is not published if its timer fires only after the announcement has expired", async () => {
   const inDays = (days) =>
     new Date(community.clock().getTime() + days * 86_400_000).toISOString();
   const { id } = await community.as(newActor("manager", buildingId))(
@@ -188,7 +188,7 @@ it("the conversation list shows the newest message that is not deleted", async (
   });
 });
 
-it("moderators see a reporter's note until the case is decided, but a manager who sent the message never does", async () => {
+it("moderators see a reporter's note until the case is decided, except a moderator who wrote the reported message", async () => {
   const asSender = community.as({ ...ann, roles: [{ role: "manager", buildingId }] });
   const asManager = community.as(newActor("manager", buildingId));
   const conversation = await asSender("community.createConversation", {

@@ -38,7 +38,7 @@ it("a user can register, verify their e-mail address and log in", async () => {
   });
 });
 
-it("rejects an access token that has expired since its last use", async () => {
+it("rejects an expired access token, even if it was accepted before it expired", async () => {
   const login = { email: "cem@example.com", password };
   const { id: userId } = await register(login.email);
   const { token } = await iam.call("iam.verificationToken", { userId });
@@ -125,7 +125,7 @@ describe("an operator's account commands", () => {
     await iam.call("iam.verifyEmail", { token });
   };
 
-  it("makeAdmin gives an unverified account the operator's password, not that of whoever registered it", async () => {
+  it("makeAdmin replaces an unverified account's password with the one that the operator provides", async () => {
     const email = "cleo@example.com";
     await register(email);
     expect([await promote(email), await promote(email)]).toEqual([
@@ -144,7 +144,7 @@ describe("an operator's account commands", () => {
     expect((await logIn(email, password)).roles).toMatchObject([{ role: "admin" }]);
   });
 
-  it("resetLogin resets the password, second factor, sessions and lockout, and grants no role", async () => {
+  it("resetLogin resets the password, second factor, sessions and lockout, without granting a role", async () => {
     const email = "eve@example.com";
     await registerVerified(email);
     const { token } = await logIn(email, password);

@@ -30,7 +30,7 @@ const requestQuote = ({ userId }: Actor, more = {}) =>
     ...more,
   });
 
-it("concurrent direct requests create one provider profile, and accepting an offer on account books the job", async () => {
+it("concurrent direct quote requests create one provider profile, and accepting an offer with later payment books the job", async () => {
   const pat = newActor("provider", buildingId);
   const [{ id, providerId, listingId, requestId }, second] = await Promise.all([
     requestQuote(pat),
@@ -61,7 +61,7 @@ it("concurrent direct requests create one provider profile, and accepting an off
   ]);
 });
 
-it("a direct request verifies the provider's unfinished profile for the requesting building only", async () => {
+it("a direct quote request marks the provider's unfinished profile as verified, for the requesting building only", async () => {
   const pat = newActor("provider", buildingId);
   const { id } = await market.as(pat)("marketplace.createProvider", {
     name: "Bright",
@@ -91,7 +91,7 @@ it("rejects a direct request to a user who is not an invited provider, or who is
   await expect(requestQuote(pat)).rejects.toMatchObject({ code: "PROVIDER_SUSPENDED" });
 });
 
-it("accepts a request while billing is down only if the building's currency is known from an earlier request", async () => {
+it("while billing is down, accepts a quote request only if the building's currency is known from an earlier request", async () => {
   const id = newId();
   const asManager = market.as(newActor("manager", id));
   const { userId } = newActor("provider", id);

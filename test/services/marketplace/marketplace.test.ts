@@ -80,7 +80,7 @@ it("the first payment books the job, and further payments for the same quote are
   ]);
 });
 
-it("accepts a listing while billing is down, in the currency that the building has used before", async () => {
+it("a listing can be created while billing is down, using the currency that the building used before", async () => {
   const originalAnswer = market.answers["billing.currenciesOf"];
   market.answers["billing.currenciesOf"] = () =>
     Promise.reject(new UnavailableError("billing is down."));

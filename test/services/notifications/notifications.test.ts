@@ -63,7 +63,7 @@ it("only the recipient can mark a notification as read", async () => {
   expect(await listUnread()).toEqual([]);
 });
 
-it("a merge notifies the reporter and both assignees, and a copied comment notifies only the reporter", async () => {
+it("merging tickets notifies the reporter and both assignees, but a comment copied to the duplicate notifies only the reporter", async () => {
   const people = [newUser(), newUser(), newUser()];
   const [reporterId, assigneeId, formerAssigneeId] = people.map(({ userId }) => userId);
   for (const { userId } of people)
@@ -208,7 +208,7 @@ it("a comment's notification counts as unread only while the comment is visible"
   expect(await count()).toBe(0);
 });
 
-it("withdraws notifications that a user may no longer read, and retries for invoices while billing is down", async () => {
+it("withdraws notifications about content that the user may no longer see, retrying for invoices while billing is down", async () => {
   const ann = newUser();
   const fail = (error) => () => Promise.reject(error);
   Object.assign(notifications.answers, {

@@ -32,7 +32,7 @@ async function moveIn(name: string) {
   return residency.as(newUser())("residency.claim", { unitId, code, relation: "tenant" });
 }
 
-it("a claim with the flat's code is verified immediately", async () => {
+it("a request to join a flat is verified immediately if it includes the flat's code", async () => {
   const { userId, unitId } = await moveIn("A1");
   expect(await residency.call("residency.homes", { userId, buildingId })).toEqual({
     unitIds: [unitId],
@@ -55,7 +55,7 @@ it("ends the residency of a deleted user", async () => {
   ]);
 });
 
-it("re-extracts, only once, the text of documents that was stored line by line", async () => {
+it("extracts a document's text again, only once, if it was stored as lines instead of paragraphs", async () => {
   const rule = `Dogs ${"and other animals ".repeat(8)}may be kept only with written consent.`;
   const pdf = await drawPdf({ title: "Rules", language: "en" }, (sheet) => {
     sheet.addPage().font("regular").text(rule);
@@ -91,7 +91,7 @@ it("re-extracts, only once, the text of documents that was stored line by line",
   }
 });
 
-it("does not start a residency that has already ended by the time its delayed timer runs", async () => {
+it("a future residency is not activated if its start timer fires only after the residency has ended", async () => {
   const inDays = (days: number) =>
     new Date(residency.clock().getTime() + days * DAY_MS).toISOString().slice(0, 10);
   async function plan(name: string, to: string | null) {

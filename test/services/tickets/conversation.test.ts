@@ -119,7 +119,7 @@ describe("the awaitsReply flag", () => {
     ["reportsGas", true],
     ["reportsGas answers withdraws", true],
   ])(
-    "after the steps “%s”, awaitsReply is %s, also after the migration",
+    "after the actions “%s”, awaitsReply is %s, and the migration computes the same value",
     async (steps, isMarked) => {
       const building = openBuilding();
       const ticket = await building.report();
@@ -216,7 +216,7 @@ describe("visit times", () => {
   });
 });
 
-it("only staff who send skipStart can resolve an open or deferred ticket directly", async () => {
+it("resolving an open or deferred ticket directly requires a staff role and the parameter skipStart", async () => {
   const { report } = openBuilding();
   const [open, deferred] = [await report(), await report()];
   const illegal = { code: "ILLEGAL_TRANSITION" };
@@ -239,7 +239,7 @@ it.each([
   ["An odd smell.", "Please come now.", true, false],
   [GAS, "Please come now.", true, true],
 ])(
-  "a gas leak's duplicate “%s” gets the emergency comment “%s”: staff are alerted (keepMerged: %s, stays merged: %s)",
+  "an emergency comment on a gas leak's duplicate alerts staff (ticket “%s”, comment “%s”, keepMerged: %s, stays merged: %s)",
   async (description, body, keepMerged, staysMerged) => {
     const { report } = openBuilding();
     const [main, duplicate] = [await report(GAS), await report(description)];
@@ -260,7 +260,7 @@ it.each([
   },
 );
 
-it("a reopened gas leak is marked isReopenedWithoutAlarm until a new emergency comment is made", async () => {
+it("a reopened gas leak ticket has the flag isReopenedWithoutAlarm until someone adds an emergency comment", async () => {
   const ticket = await openBuilding().report(GAS);
   await STEPS.resolves(ticket);
   expect((await STEPS.reopens(ticket)).danger.isReopenedWithoutAlarm).toBe(true);

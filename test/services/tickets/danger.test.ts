@@ -100,7 +100,7 @@ describe("comments that report a danger", () => {
     [GAS, true],
     [SMOKE, false],
   ])(
-    "the comment %j on a gas leak's duplicate alerts staff (stays merged: %s)",
+    "the comment %j on a duplicate of a gas leak ticket alerts staff (stays merged: %s)",
     async (text, staysMerged) => {
       const { report, listAlarms } = openBuilding();
       const [main, duplicate] = [await report(GAS), await report(TAP)];
@@ -156,7 +156,7 @@ describe("comments that report a danger", () => {
     });
   });
 
-  it("a comment about a resolved danger alerts staff only on a duplicate that had not reported that danger", async () => {
+  it("after a gas leak is resolved, a comment about gas alerts staff only on a duplicate that had not mentioned gas before", async () => {
     const { report, listAlarms } = openBuilding();
     const [main, gasDuplicate, tapDuplicate] = [
       await report(GAS),
@@ -175,7 +175,7 @@ describe("comments that report a danger", () => {
     expect((await tapDuplicate.get()).status).toBe("open");
   });
 
-  it("a danger comment on a resolved main ticket alerts staff, and duplicates can still be rated and closed", async () => {
+  it("a danger comment on a resolved main ticket alerts staff, and its duplicates can still be rated and closed", async () => {
     const { report, listAlarms } = openBuilding();
     const [main, duplicate] = [await report(TAP), await report(TAP)];
     await main.merge(duplicate);
@@ -190,7 +190,7 @@ describe("comments that report a danger", () => {
     });
   });
 
-  it("a repeated alarm and a merge both keep the time of the first danger report", async () => {
+  it("the time of the first danger report is kept after a repeated alarm and after a merge", async () => {
     const { report, listAlarms } = openBuilding();
     const [main, ticket] = [await report(TAP), await report(GAS)];
     const { reportedAt } = (await ticket.get()).danger;
@@ -201,7 +201,7 @@ describe("comments that report a danger", () => {
   });
 });
 
-it("a danger that staff add to a description marks an open ticket as dangerous, but not a resolved one", async () => {
+it("when staff add a danger to a ticket's description, the ticket is marked as dangerous unless it is resolved", async () => {
   const { report, staff, list } = openBuilding();
   const [open, resolved] = [await report(TAP), await report(TAP)];
   await resolved.resolve();
@@ -222,7 +222,7 @@ describe("withdrawal of a ticket by its reporter", () => {
     return { ...building, all, main: all[0] };
   }
 
-  it("withdrawing a main ticket leaves its duplicates open, with running deadlines and without the reason", async () => {
+  it("withdrawing a main ticket leaves its duplicates open with running deadlines, and does not show them the reason", async () => {
     const { main, list } = await mergeThree();
     expect((await main.withdraw()).status).toBe("cancelled");
     const open = { mergedInto: null, reason: null, sla: [{}, { paused: false }] };
@@ -234,7 +234,7 @@ describe("withdrawal of a ticket by its reporter", () => {
     expect(await list({ breached: true })).toMatchObject([{ danger: { kind: "gas" } }]);
   });
 
-  it("withdrawing a main ticket does not restore a danger whose priority staff have lowered", async () => {
+  it("withdrawing a main ticket does not mark its duplicates as dangerous again if staff had lowered the priority", async () => {
     const { main, list } = await mergeThree();
     await main.lower();
     await main.withdraw();
@@ -247,7 +247,7 @@ describe("withdrawal of a ticket by its reporter", () => {
     for (const ticket of all) expect((await ticket.get()).status).toBe("cancelled");
   });
 
-  it("without keepDangerOpen, the reporter's danger ticket is cancelled, but a neighbour's stays listed", async () => {
+  it("without keepDangerOpen, withdrawing a danger ticket cancels it, but a neighbour's duplicate stays listed as a danger", async () => {
     const { report, list } = openBuilding();
     const [ownTicket, neighbours] = [await report(GAS), await report(GAS)];
     await ownTicket.merge(neighbours);
@@ -255,7 +255,7 @@ describe("withdrawal of a ticket by its reporter", () => {
     expect(await list({ danger: true })).toMatchObject([{ id: neighbours.id }]);
   });
 
-  it("with keepDangerOpen, withdrawing a danger only adds a comment, until staff have lowered the priority", async () => {
+  it("with keepDangerOpen, withdrawing a danger ticket only adds a comment, unless staff have lowered its priority", async () => {
     const { report, staff } = openBuilding();
     const ticket = await report(GAS);
     const { id } = ticket;
@@ -276,7 +276,7 @@ it.each([
   [GAS, newId(), "resolved"],
   [TAP, "system:marketplace", "resolved"],
 ])(
-  "a completed job resolves the ticket, unless it is a danger and the system completed the job: “%s” (%#)",
+  "completing a marketplace job resolves its ticket, but automatic completion does not resolve a danger: “%s” (%#)",
   async (text, actorId, status) => {
     const { report, buildingId } = openBuilding();
     const ticket = await report(text);

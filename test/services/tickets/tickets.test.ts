@@ -158,7 +158,7 @@ function bookJob(id: string, providerUserId = newId()) {
   });
 }
 
-it("getVisit returns an incomplete result instead of failing while the marketplace is down", async () => {
+it("getVisit returns a partial result instead of failing while the marketplace service is down", async () => {
   const { id } = await report();
   await bookJob(id);
   tickets.answers["marketplace.visitOf"] = () =>
@@ -196,7 +196,7 @@ it("a danger that the ai service finds later makes the ticket urgent, with only 
   expect(await tickets.published("ticket.danger_reported", { ticketId: id })).toEqual([]);
 });
 
-it("a danger found later does not override a priority that staff set after the text was written", async () => {
+it("a danger that the ai service finds later does not override a priority that staff have set in the meantime", async () => {
   const { id, createdAt } = await report();
   await tickets.as(newActor("manager", buildingId))("tickets.update", {
     id,
@@ -298,7 +298,7 @@ describe("merging tickets", () => {
     );
   });
 
-  it("a duplicate's reporter gets staff's new public comments, but not the other reporter's comments", async () => {
+  it("a duplicate's reporter sees new public comments by staff, but not those by the main ticket's reporter", async () => {
     const [main, duplicate, assigneeId] = [await report(), await reportGas(), newId()];
     const { id } = main;
     const say = (as, body, more = {}) =>
@@ -362,7 +362,7 @@ describe("merging tickets", () => {
     );
   });
 
-  it("the CSV export lists duplicates with their main ticket's number, unless duplicates is false", async () => {
+  it("the CSV export lists duplicates with their main ticket's number, unless the option `duplicates` is false", async () => {
     const [main, duplicate] = [await report(), await reportGas()];
     await merge(main, duplicate);
     const exportRows = async (more) =>
@@ -476,7 +476,7 @@ describe('the author\'s answer to "Is this an emergency?" (isEmergency)', () => 
     expect(await check(TAP)).toEqual({ danger: null });
   });
 
-  it("answering no raises no alarm and shows staff the denied danger, but a later comment can still alert", async () => {
+  it('answering "no" suppresses the alarm but shows staff the suspected danger, and a later comment can still raise an alarm', async () => {
     const { open, say } = newAuthor();
     const ticket = await open(GAS, NO);
     const denied = { deniedDanger: { kind: "gas" } };
@@ -494,7 +494,7 @@ describe('the author\'s answer to "Is this an emergency?" (isEmergency)', () => 
       expect(await tickets.published(type, marked)).toHaveLength(1);
   });
 
-  it("a no lapses when the reporter changes the text, and a later no does not undo the alarm", async () => {
+  it('the answer "no" stops applying when the reporter changes the text, and a later "no" does not undo the alarm', async () => {
     const { open, edit } = newAuthor();
     const ticket = await open(TAP);
     await edit(ticket, { description: GAS, ...NO });
@@ -507,7 +507,7 @@ describe('the author\'s answer to "Is this an emergency?" (isEmergency)', () => 
     expect((await edit(ticket, NO)).danger.kind).toBe("gas");
   });
 
-  it("answering yes alerts staff whatever the text says, even after staff have lowered the priority", async () => {
+  it('answering "yes" alerts staff whatever the text says, even after staff have lowered the priority', async () => {
     const { open, say, edit } = newAuthor();
     const ticket = await open(TAP, YES);
     await deliverDangerFound(ticket.id, ticket.createdAt, "medical");
@@ -518,7 +518,7 @@ describe('the author\'s answer to "Is this an emergency?" (isEmergency)', () => 
     expect(await listAlarms(ticket)).toEqual(["other", "other", "other"]);
   });
 
-  it("a yes alerts at most three times a day per author, but a recognised danger always alerts", async () => {
+  it('answering "yes" alerts staff at most three times a day per author, but a danger detected in the text always alerts', async () => {
     const { open, say, get } = newAuthor();
     const allTickets = await Promise.all([1, 2, 3, 4, 5].map(() => open(TAP, YES)));
     expect((await Promise.all(allTickets.map(listAlarms))).flat()).toHaveLength(3);
@@ -551,7 +551,7 @@ describe('the author\'s answer to "Is this an emergency?" (isEmergency)', () => 
     expect(await listAlarms(ticket)).toHaveLength(4);
   });
 
-  it("answering yes separates a merged ticket and reopens a resolved one", async () => {
+  it('answering "yes" unmerges a merged ticket and reopens a resolved ticket', async () => {
     const { open, say, get } = newAuthor();
     const [main, duplicate] = [await open(TAP), await open(GAS, NO)];
     await asStaff("tickets.merge", { id: main.id, duplicateIds: [duplicate.id] });

@@ -519,7 +519,7 @@ describe("danger detection", () => {
     expect(readReports().filter(({ text }) => set.includes(`\t${text}\n`))).toEqual([]);
   });
 
-  it("the danger patterns refer only to defined concepts", () => {
+  it("the danger patterns refer only to word groups (concepts) that are defined", () => {
     const usedConcepts = [
       ...Object.values(DANGER_PATTERNS),
       DECISIVE_PATTERNS,
@@ -580,7 +580,7 @@ it.each([
   ["tuning", 1],
   ["check", 4],
 ] as const)(
-  "moderation of the %s set makes at most %i mistakes and flags no harmless post",
+  "moderation makes at most the allowed mistakes on the %s data set (%i), and flags no harmless post",
   (part, maxMissed) => {
     const [verdicts, , harmless] = measure(part);
     expect(verdicts?.missed.length).toBeLessThanOrEqual(maxMissed);

@@ -46,7 +46,7 @@ it("answers a question about a price only from a text that contains a price", ()
   );
 });
 
-it("stops waiting for a slow rephrasing at the timeout, and does not search for its late result", async () => {
+it("stops waiting when rephrasing the question times out, and ignores a rephrasing that arrives later", async () => {
   const timeout = new AbortController();
   const slowRephrasing = Promise.withResolvers<string[]>();
   const searches: string[] = [];

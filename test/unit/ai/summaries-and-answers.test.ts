@@ -13,7 +13,7 @@ describe("summaries", () => {
   const post = { type: "post", id: newId() } as const;
   const threadFields = { revision: 1, buildingId: newId(), authorId: null, people: [] };
 
-  it("summarises a long text with its own sentences, and returns null for a short text", () => {
+  it("summarises a long text by selecting sentences from it, and returns null for a short text", () => {
     expect(summarise([{ source: post, text: "The tap drips." }])).toBeNull();
     const text = Array.from(
       { length: 20 },
@@ -68,7 +68,7 @@ describe("summaries", () => {
     ["Тоді у п'ятницю.", "Переносимо на середу.", "Дякую!"],
     ["It is moved to Thursday.", "Fine.", "I am away on Friday."],
   ])(
-    "the summary of five short comments includes the changed date: %s",
+    "the summary of a five-comment thread mentions that a date was changed: %s",
     (outcome, before, after) => {
       const parts = ["We meet on Tuesday.", "Yes.", before, outcome, after, after].map(
         (text) => ({ source: post, text }),
@@ -164,7 +164,7 @@ describe("answers", () => {
       "In the summer, all residents may grill on the balcony of their flat only with an electric grill.",
     ],
   ])(
-    "keeps the lead-in or condition that reverses a rule's meaning: %s",
+    "a quoted rule includes the introduction or condition that reverses its meaning: %s",
     (text, quoted) =>
       expect(ask("Can I grill on the balcony?", ["Rules", text])?.text).toBe(quoted),
   );

@@ -89,7 +89,7 @@ describe("triage", () => {
     expect(result.priority).not.toBe("urgent");
   });
 
-  it("an unspecific danger is urgent with the category other and low confidence, not cleaning", () => {
+  it('a danger of an unclear kind is urgent and gets the category "other" with low confidence, not "cleaning"', () => {
     expect(triage("Danger, a terrible smell")).toMatchObject({
       category: "other",
       priority: "urgent",
@@ -118,7 +118,7 @@ describe("triage", () => {
     expect(await externalProvider.triage("Dirty stairs", { names })).toEqual(wrongResult);
   });
 
-  it("sends nothing to the external provider if the author's name can't be loaded, and masks it otherwise", async () => {
+  it("masks the author's name for the external AI provider, and sends nothing if the name can't be loaded", async () => {
     const requests: unknown[] = [];
     const ask = async (question: unknown): Promise<never> => {
       requests.push(question);
@@ -150,7 +150,7 @@ describe("triage", () => {
     ]);
   });
 
-  it("marks the result as not sure when the evidence is weak", () => {
+  it("marks the triage result as uncertain when the evidence is weak", () => {
     const view = (text: string) => {
       const about = {
         subject: { type: "ticket", id: "t" },

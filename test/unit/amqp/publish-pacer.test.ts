@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { PublishPacer } from "../../../mixins/amqp/pace.ts";
 
 describe("PublishPacer", () => {
-  it("any confirm restarts the timeout", () => {
+  it("every publisher confirm restarts the timeout", () => {
     const pacer = new PublishPacer(5_000);
     pacer.restartTimeout(0);
     for (let now = 4_000; now < 100_000; now += 4_000) {
@@ -13,7 +13,7 @@ describe("PublishPacer", () => {
     expect(pacer.isOverdue(103_000)).toBe(true);
   });
 
-  it("each timeout doubles the next timeout, up to a minute, and cuts the limit to a quarter", () => {
+  it("each timeout doubles the next timeout, up to a minute, and cuts the limit of unconfirmed messages to a quarter", () => {
     const pacer = new PublishPacer(5_000);
     const history = [1_200, 300, 75, 18, 4, 1].map((sent) => {
       pacer.onTimeout(sent);
@@ -29,7 +29,7 @@ describe("PublishPacer", () => {
     ]);
   });
 
-  it("confirms restore the original timeout and raise the limit again within a few rounds", () => {
+  it("publisher confirms restore the original timeout and raise the limit of unconfirmed messages again", () => {
     const pacer = new PublishPacer(5_000);
     pacer.onTimeout(1_000);
     for (let round = 0; round < 3; round++)

@@ -17,7 +17,7 @@ const withMainQueue = (change: Partial<FoundQueue>): FoundQueue[] =>
     spec.name === "parcels.q" ? { ...spec, ...change } : spec,
   );
 
-describe("queue of a service without a contract", () => {
+describe("a queue that belongs to no known service", () => {
   it.each([
     ["as we declare it", buildQueueSpecs("parcels")],
     ["as we declare it for an ordered service", buildQueueSpecs("parcels", true)],
@@ -28,7 +28,7 @@ describe("queue of a service without a contract", () => {
         arguments: spec.earlier ?? spec.arguments,
       })),
     ],
-  ])("the queue counts as stale if its setup is %s", (_, queues) => {
+  ])("the queue counts as stale if it is configured %s", (_, queues) => {
     expect(findStale(queues)).toEqual({ bindings, queues: ["parcels.q"] });
   });
 
@@ -36,7 +36,7 @@ describe("queue of a service without a contract", () => {
     ["has a consumer", withMainQueue({ consumers: 1 })],
     ["has other arguments", withMainQueue({ arguments: { "x-queue-type": "quorum" } })],
     ["lacks a retry queue", buildQueueSpecs("parcels").slice(0, -1)],
-  ])("the queue is left alone as another application's if it %s", (_, queues) => {
+  ])("the queue is assumed to belong to another application if it %s", (_, queues) => {
     expect(findStale(queues)).toEqual({ bindings: [], queues: [] });
   });
 });

@@ -169,7 +169,7 @@ describe("event history", () => {
     ).toBe("retrying");
   });
 
-  it("lists an unavailable service, and reports its state as unknown instead of waiting", () => {
+  it('reports the consumer state of an unavailable service as "unknown", not as "waiting"', () => {
     const records = {
       traces: [trace("tickets", { outbox: [row()] })],
       unavailable: ["ai"],

@@ -56,7 +56,7 @@ const bookingEvents = [
 ];
 
 describe("a booking's saga", () => {
-  it("waits for the payment until the hold expires, and counts as stuck ten minutes later", () => {
+  it("the saga waits for the payment until the reservation expires, and counts as stuck ten minutes later", () => {
     const story = buildTimeline(`booking/${BOOKING}`, bookingEvents, at(5));
     expect(story).toMatchObject({
       kind: "booking",
@@ -111,7 +111,7 @@ describe("a booking's saga", () => {
   });
 });
 
-describe("a job's saga", () => {
+describe("a marketplace job's saga", () => {
   const statusChange = (
     minute: number,
     from: PayloadOf<"job.status_changed">["from"],
@@ -151,7 +151,7 @@ describe("a job's saga", () => {
     expect(delivered.waitsFor).toMatchObject({ by: "customer" });
   });
 
-  it("a cancelled job is done, whether its refund comes earlier, later or never", () => {
+  it("the saga of a cancelled job is done, whether the refund comes earlier, later or never", () => {
     const cancelled = statusChange(5, "booked", "cancelled", 500);
     const refunded = (minute: number) =>
       loggedEvent(minute, "refund.issued", quotePayment);
@@ -185,7 +185,7 @@ it("an unrelated event belongs to no saga", () => {
   ).toBeNull();
 });
 
-it("the saga of a payment without a job is done without waiting for the refund", () => {
+it("if a payment booked no job, its saga is done without waiting for the refund", () => {
   const rejected = loggedEvent(5, "job.refused", { quoteId: QUOTE, reason: "Too late." });
   expect(buildTimeline(`job/${QUOTE}`, [rejected], at(99)).state).toBe("done");
 });

@@ -49,13 +49,13 @@ it.each([
   ["charges", "unit;Betrag;Amount (VAT)|1;119,00;19,00"],
   ["charges", "unit;amount (total);share|1;12.000;3.600"],
 ])(
-  "asks for a mapping if only a synonym matches and another column also has amounts: %s, %s",
+  "asks for a column mapping if the heading is only a synonym and another column also contains amounts: %s, %s",
   async (kind, csv) => {
     expect(await read(kind, csv)).toBe("COLUMN_UNDECIDED");
   },
 );
 
-it("suggests a mapping that subtracts the paid column from the due column", async () => {
+it('suggests a column mapping that computes the balance as "due" minus "paid"', async () => {
   const csv = "Wohnung;Soll;Ist lfd. Jahr\n1;3.720,00;3.410,00\n2;3.720,00;3.800,00";
   const { message } = await READERS.balances({ csv }).catch((error) => error);
   const [, advice] = /subtract it with columns=([\w:,]+)/.exec(message);
@@ -72,10 +72,13 @@ it.each([
   ["0815", "0420"],
   ["72 m²", "51,5 m²"],
   ["1.4.21", "2.5.22"],
-])("does not mistake a column with %s and %s for amounts", async (first, second) => {
-  const csv = `Einheit;Hausgeld;X|1;250,00;${first}|2;300,00;${second}`;
-  expect(await read("fees", csv)).toEqual([25_000, 30_000]);
-});
+])(
+  "does not treat a column with the values %s and %s as an amount column",
+  async (first, second) => {
+    const csv = `Einheit;Hausgeld;X|1;250,00;${first}|2;300,00;${second}`;
+    expect(await read("fees", csv)).toEqual([25_000, 30_000]);
+  },
+);
 
 it.each([
   ["charges", "unit;Betrag;S/H|1;250;S|2;100;H", [25_000, -10_000]],
@@ -93,7 +96,7 @@ it.each([
   ["balances", "unit;Saldo;KZ|1;250;S|2;100;H", "SIGNS_UNDECIDED"],
   ["fees", "unit;amount;S/H|1;250;H", "AMOUNT_NEGATIVE"],
 ])(
-  "applies a column of signs, or reports why it can't: %s, %s",
+  "applies a debit/credit column to the amounts, or reports why it can't: %s, %s",
   async (kind, csv, expected) => {
     expect(await read(kind, csv)).toEqual(expected);
   },
@@ -103,7 +106,7 @@ it.each([
   ["+", "-", [-25_000, 10_000]],
   ["S", "H", [25_000, -10_000]],
 ])(
-  "reads the signs %s and %s in a table where a positive balance means credit",
+  "reads the debit/credit markers %s and %s in a table where a positive balance means credit",
   async (firstSign, secondSign, expected) => {
     const csv = `unit;Saldo;Vorzeichen\n1;250;${firstSign}\n2;100;${secondSign}`;
     const { rows } = await readBalances({ csv }, house, "credit");
@@ -111,7 +114,7 @@ it.each([
   },
 );
 
-it("an ambiguous sign column can be mapped as the direction or ignored", async () => {
+it("the user can map an ambiguous debit/credit column as `direction`, or ignore it", async () => {
   const csv = "unit;amount;Art|1;250;Nachzahlung|2;100;Guthaben";
   expect(await read("charges", csv, "direction:C")).toEqual([25_000, -10_000]);
   expect(await read("charges", csv, "ignore:C")).toEqual([25_000, 10_000]);
@@ -143,7 +146,7 @@ it.each([
   ["balances", "unit;amount;x|1;150;-|2;40;G|2;10;", "-", "G"],
   ["charges", "unit;amount;x|1;150;N|2;40;G|2;10;", "N", "G"],
 ])(
-  "warns that a column with two values may hold signs, and applies the user's mapping: %s, %s",
+  "warns that a column with only two values may mean debit and credit, and applies the user's mapping: %s, %s",
   async (kind, csv, debtWord, creditWord) => {
     expect(await readWarnings(kind, csv)).toEqual([[debtWord, creditWord]]);
     const { rows, faults, warnings } = await READERS[kind]({
@@ -162,7 +165,7 @@ it.each([
 );
 
 it.each(["", "-", "n/a"])(
-  "warns about a sign column despite a cell with '%s', and rejects that row once it is mapped",
+  "warns of a possible debit/credit column even if one cell is '%s', and rejects that row once the column is mapped",
   async (blank) => {
     const csv = `unit;amount;x\n1;150;N\n2;40;G\n2;10;${blank}`;
     expect(await readWarnings("balances", csv)).toEqual([["N", "G"]]);
@@ -181,9 +184,12 @@ it.each([
   ["credit has its own column", "unit;debt;credit;x|1;150;;N|2;;40;G"],
   ["another one has the signs", "unit;amount;x;S/H|1;150;N;S|2;40;G;H"],
   ["it is ignored", "unit;amount;x|1;150;N|2;40;G", { columns: "ignore:C" }],
-])("does not warn about a possible sign column if %s", async (_, csv, options = {}) => {
-  expect(await readWarnings("balances", csv, options)).toEqual([]);
-});
+])(
+  "does not warn of a possible debit/credit column if %s",
+  async (_, csv, options = {}) => {
+    expect(await readWarnings("balances", csv, options)).toEqual([]);
+  },
+);
 
 it.each(["€(30.00)", "(30.00) €", "(€30.00)", "EUR (30,00)"])(
   "reads %s as credit",

@@ -48,7 +48,7 @@ describe("daily bank balances", () => {
     expect(await read(message(53, [closing, entry(2)]))).toEqual([bankDay(700, 900)]);
   });
 
-  it("reports one gap over the whole period of a statement that does not add up", async () => {
+  it("reports one mismatch for the whole period of a statement whose entries don't add up to its balances", async () => {
     const days = [day, "2026-03-03", "2026-03-04"];
     const file = message(53, [
       balance("OPBD", 0),
@@ -62,7 +62,7 @@ describe("daily bank balances", () => {
   });
 });
 
-describe("breaks in the chain of balances", () => {
+describe("mismatches between bank balances and booked transfers", () => {
   const history = fc.array(
     fc.record({
       amount: fc.integer({ min: -9, max: 9 }),
@@ -72,7 +72,7 @@ describe("breaks in the chain of balances", () => {
     { maxLength: 20 },
   );
 
-  it("the breaks sum to each day's balance difference, and each covers a missing or duplicated day", () => {
+  it("the reported mismatches add up to the real difference, and each includes a day with a missing or duplicate transfer", () => {
     fc.assert(
       fc.property(history, (steps) => {
         const days = steps.map((step, index) => {

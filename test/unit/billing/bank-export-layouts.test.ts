@@ -49,9 +49,12 @@ describe("account detection in a bank export", () => {
       IBAN,
     ],
     ["not in the rest of a text", [...TABLE, `;;IBAN: ${BOB}`], IBAN],
-  ])("finds the export's own account: %s", async (_, lines, account) => {
-    expect((await read(lines)).account).toBe(account);
-  });
+  ])(
+    "detects which bank account the file was exported from: %s",
+    async (_, lines, account) => {
+      expect((await read(lines)).account).toBe(account);
+    },
+  );
 });
 
 describe("balances in a bank file", () => {
@@ -157,13 +160,13 @@ describe("unusual export layouts", () => {
     },
   );
 
-  it("rejects an unmapped column of + and -, and applies it once it is mapped as the direction", async () => {
+  it("rejects a file with an unmapped column of + and - signs, and applies the signs once it is mapped as `direction`", async () => {
     const file = ["Datum;Betrag;VZ", "2.3.26;5,00;+", "3.3.26;2,00;-"];
     await expect(read(file)).rejects.toThrow(/Line 3.*columns=direction:C/);
     expect((await read(file, "direction:C")).entries[1]?.amount).toBe(-200);
   });
 
-  it("rejects a direct debit without a minus sign, unless a mapped direction or balance decides its sign", async () => {
+  it("rejects a direct debit without a minus sign, unless a direction column or balance column determines the sign", async () => {
     const rows = ["2.3.26;Gutschrift;5,00;5,00", "3.3.26;Lastschrift;2,00;7,00"];
     const unsigned = ["Datum;Umsatzart;Betrag;Other", ...rows];
     await expect(read(unsigned)).rejects.toThrow(/not understood in D \(Other\)/);

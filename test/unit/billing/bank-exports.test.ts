@@ -51,7 +51,7 @@ describe("bank exports", () => {
     },
   );
 
-  it("the same payment gets the same key in UTF-8, Windows-1252 and .xlsx", async () => {
+  it("a payment gets the same deduplication key in UTF-8, Windows-1252 and .xlsx files", async () => {
     const head = ["Buchungstag", "Name", "IBAN", "Verwendungszweck", "Betrag"];
     const csv = [head.join(";"), `02.03.2026;Müller;${ANN};Fee  3;1.250,50`];
     const sheet = workbook({
@@ -63,7 +63,7 @@ describe("bank exports", () => {
     expect(await readTransferKeys(sheet)).toEqual(keys);
   });
 
-  it("identical rows count as two payments, and keep their keys in a longer export", async () => {
+  it("identical rows count as two payments, and keep their deduplication keys in a longer export", async () => {
     const [head, row] = ["Datum;Text;Betrag", "02.03.2026;Fee;5,00"];
     const keys = await readTransferKeys([head, row, row]);
     expect(new Set(keys).size).toBe(2);

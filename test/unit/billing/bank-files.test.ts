@@ -44,7 +44,7 @@ const fee = { iban: ANN, text: "Fee" };
 
 describe("CAMT entries", () => {
   it.each([52, 53, 54] as const)(
-    "imports booked credits from CAMT.0%i, and only counts pending entries and debits",
+    "imports booked credits from CAMT.0%i, and counts pending entries and debits separately",
     async (kind) => {
       const entries = [
         entry(10, fee),
@@ -81,7 +81,7 @@ describe("CAMT entries", () => {
     },
   );
 
-  it("holds a batch without amounts, a reversal and a reversed credit for manual review", async () => {
+  it("holds these entries for manual review: a batch without amounts, a reversal, and the credit that it reverses", async () => {
     const file = message(53, [
       entry(1, { payments: [payment(fee), payment({ text: "Key" })] }),
       entry(2, { more: REVERSED }),
@@ -316,7 +316,7 @@ describe("account matching", () => {
     [CH, ["30-12345-6", "9000/300123456"], ["30-12345-7"]],
     ["BE68539007547034", ["539-0075470-34"], ["0075470"]],
   ])(
-    "matches %s only if the whole account number and the bank agree",
+    "matches %s to the building's account only if both the full account number and the bank are the same",
     (iban, matching, others) => {
       expect(
         [...matching, ...others].filter((written) => matchesIban(written, iban)),
@@ -406,7 +406,7 @@ describe("duplicate payments", () => {
     });
   });
 
-  it("counts a payment repeated in statements without balances once, unless it is on a following page", async () => {
+  it("without balances, a payment repeated in two statements counts once, unless the second is a continuation page", async () => {
     const [feeEntry, page] = [entry(5, fee), "<StmtPgntn><PgNb>2</PgNb></StmtPgntn>"];
     expect(await readAmounts(message(53, [feeEntry], [feeEntry, feeEntry]))).toEqual([
       5, 5,
@@ -455,7 +455,7 @@ describe("duplicate payments", () => {
       [5, 5],
     ],
   ])(
-    "decides whether a notification and a statement show the same payment: %s",
+    "decides whether a bank notification and a bank statement contain the same payment: %s",
     async (_, notified, stated, expectedAmounts) => {
       expect(
         await readAmounts(zip({ a: message(53, [stated]), b: message(54, [notified]) })),
@@ -463,7 +463,7 @@ describe("duplicate payments", () => {
     },
   );
 
-  it("counts two payments if a report and a notification give different references", async () => {
+  it("counts two payments if a bank's interim report and its notification have different references", async () => {
     const entriesWithReference = (reference: string) => [entry(5, { ...fee, reference })];
     expect(
       await readAmounts(
@@ -476,7 +476,7 @@ describe("duplicate payments", () => {
   });
 });
 
-describe("transfer keys", () => {
+describe("deduplication keys of transfers", () => {
   const computeKey = (fields: unknown[]): string =>
     `${createHash("sha256").update(JSON.stringify(fields)).digest("base64url")}/1`;
   const plain = ":61:260302C5,NTRFNONREF";

@@ -26,7 +26,7 @@ describe("bank statement limits", () => {
     ["text", MAX_PAYMENT_TEXT_LENGTH],
     ["name", MAX_PAYER_LENGTH],
   ])(
-    "keeps a %s of the maximum length, and rejects a longer one with the limit",
+    "accepts a %s of the maximum length, and rejects a longer one with an error that states the limit",
     async (field, limit) => {
       const file = (length: number) =>
         camt([{ amount: "1.00", [field]: "a".repeat(length) }]);

@@ -88,7 +88,7 @@ describe("CAMT.053 parser", () => {
     }
   });
 
-  it("rejects DOCTYPE declarations, which prevents external and expanding entities", () => {
+  it("rejects DOCTYPE declarations, to prevent external entities and entity expansion", () => {
     const [head = "", ...rest] = camt([{ amount: "1.00", text: "&a;" }]).split("\n");
     const parseError = (lines: string[]) => catchError(() => parseCamt(lines.join("\n")));
     const external = '<!DOCTYPE d [<!ENTITY a SYSTEM "file:///etc/passwd">]>';
@@ -224,7 +224,7 @@ describe("MT940 parser", () => {
   });
 });
 
-describe("transfer keys", () => {
+describe("deduplication keys of transfers", () => {
   const keys = async (entries: Parameters<typeof camt>[0]) =>
     (await deduplicateEntries(parseCamt(camt(entries)))).map(({ key }) => key);
 

@@ -114,7 +114,7 @@ describe("change of payer within a period", () => {
     ]);
   });
 
-  it("derives payers from verification dates: the first owner has no start, and owners follow without a gap", () => {
+  it("without explicit dates, the first owner pays from the beginning and each later owner follows without a gap", () => {
     const occupants = [
       occupant("second", "2027-04-20T10:00:00Z"),
       occupant("first", "2027-01-05T10:00:00Z", { until: "2027-04-10T22:30:00Z" }),
@@ -135,7 +135,7 @@ describe("change of payer within a period", () => {
     );
   });
 
-  it("prefers explicit first and last days to the dates on which they were entered", () => {
+  it("a payer's explicit start and end dates take precedence over the dates on which the payer was entered", () => {
     const tenants = [
       occupant("old", "2027-01-05T10:00:00Z", { from: "2026-06-01", to: "2027-03-31" }),
       occupant("new", "2027-01-06T10:00:00Z", { from: "2027-04-15" }),
@@ -208,7 +208,7 @@ describe("charge plans", () => {
     );
   });
 
-  it("falls back to the units' listed shares if no fee shares are set, and requires one per unit", () => {
+  it("uses the units' general shares if no fee-specific shares are set, and requires a share for every unit", () => {
     const parts = (...listedShares: (number | null)[]) =>
       listedShares.map((part, index) =>
         unit(owners, { listedShare: part, unitId: `u${index}` }),
@@ -414,7 +414,7 @@ describe("changes to units", () => {
     expect(charges).toMatchObject([{ amount: 22_500 }]);
   });
 
-  it("days without a tenant are not reported as missing a payer if the owner is known", () => {
+  it("a vacant unit is not reported as lacking a payer if its owner is known", () => {
     const units = [unit([], { owners: [holder("ida", "2027-04-11")] })];
     expect(
       computeCharges(plan({ payer: "tenant" }), "2027-04", units).open,
@@ -438,7 +438,7 @@ it.each([
     ["Ann", "Ben", "Ann"],
   ],
 ])(
-  "keeps the order in which people were charged: %s",
+  "joint payers keep the order in which they were first charged: %s",
   (_, names, firstDays, lastDays, order) => {
     const at = "2026-01-01T00:00:00.000Z";
     const fees = {

@@ -93,7 +93,7 @@ const histories = fc
 const amounts = fc.integer({ min: 1_000, max: 9_999_999 });
 
 describe("fee runs", () => {
-  it("a run adds exactly the missing charges, even after late entries and discarded drafts", () => {
+  it("a fee run adds exactly the missing charges, even after late changes and discarded drafts", () => {
     const rounds = fc.array(fc.record({ known: fc.nat(63), kept: fc.nat(63) }), {
       maxLength: 4,
     });
@@ -130,7 +130,7 @@ describe("fee runs", () => {
     );
   });
 
-  it("after a change of payers, no day is charged twice, and a correction gives each day to its payer", () => {
+  it("after a change of payers, no day is charged twice, and a correction charges each day to the right payer", () => {
     fc.assert(
       fc.property(
         histories,
@@ -198,7 +198,7 @@ describe("detection of wrong invoices", () => {
     expect(countWrongInvoices(unit([holderWithAccount("olga  owner")]))).toBe(0);
     expect(countWrongInvoices(unit([holderWithAccount("Bea Buyer")]))).toBe(1);
   });
-  it("an invoice to the other joint owner is correct", () => {
+  it("an invoice addressed to either joint owner counts as correct", () => {
     expect(countWrongInvoices(unit([holder("Otto Owner")], [holder("Olga Owner")]))).toBe(
       0,
     );
@@ -231,7 +231,7 @@ describe("sale of a unit", () => {
     [false, true],
     [false, false],
   ])(
-    "a sale recorded late is charged by its real dates (seller has an account: %s, buyer: %s)",
+    "a sale that is recorded late is charged from the actual sale date (seller has an account: %s, buyer: %s)",
     (seller, buyer) => {
       const people = [
         person("Bea", buyer, { from: day(11) }),

@@ -59,7 +59,7 @@ describe("next reminder (configured for 3 and 10 days after the due date)", () =
   it("keeps the configured interval after a reminder that was sent late", () =>
     expect(next({ reminders: 1, remindedAt: day(22) })?.at).toEqual(day(29)));
 
-  it("after an invoice is reopened, reminds the next morning, and repeats the last reminder only once", () => {
+  it("a reopened invoice gets a reminder the next morning, and the last reminder is repeated only once", () => {
     expect(next({ reopenedAt: day(25) })).toMatchObject({ at: day(26), level: 1 });
     const reopened = { reminders: 2, remindedAt: day(20), reopenedAt: day(25) };
     expect(next(reopened)).toEqual({ at: day(26), level: 2, isRepeat: true });
@@ -118,7 +118,7 @@ describe("debts paid by a given day", () => {
       [{ itemId: "money", target: { id: "february" }, amount: 250, isAutomatic }],
     );
 
-  it("follows the payer's chosen invoice if it existed at the time of payment, and otherwise the oldest", () => {
+  it("a payment counts for the invoice that the payer chose if that invoice already existed, and otherwise for the oldest", () => {
     expect(listPaid("2030-02-02")).toEqual(["february"]);
     expect(listPaid("2030-02-02", true)).toEqual(["january"]);
     expect(listPaid("2030-01-02")).toEqual(["january"]);

@@ -155,7 +155,7 @@ describe("invoice lifecycle", () => {
     expect(refreshStatus(overpaid, later(15)).status).toBe("paid");
   });
 
-  it("rejects a credit above the remaining amount with 409, and states that amount", () => {
+  it("rejects a credit note above the amount left to credit with 409, and states how much is left", () => {
     const partlyCredited = applyCredit(buildIssuedInvoice([buildLine(1_000)]), 700, NOW);
     expect([partlyCredited.status, computeOutstanding(partlyCredited)]).toEqual([
       "issued",
@@ -175,7 +175,7 @@ describe("invoice lifecycle", () => {
     );
   });
 
-  it("visible to the building's managers, and once issued to the payer and the selling provider, but not to others", () => {
+  it("an invoice is visible only to the building's managers and, once issued, to the payer and the selling provider", () => {
     const { payerId, buildingId } = buildDraft([buildLine(1)]);
     const actor = (
       userId: string,
@@ -202,7 +202,7 @@ describe("invoice lifecycle", () => {
 });
 
 describe("reminder fees", () => {
-  it("charges the fee set for the level, but not to a payer without an account or on another fee", () => {
+  it("charges the fee for the reminder level, except to a payer without an account or for an unpaid reminder fee", () => {
     const [rent, settings] = [
       buildIssuedInvoice([buildLine(1_000)]),
       { reminderFees: [0, 250] },

@@ -76,13 +76,13 @@ describe("invoice for a marketplace job", () => {
     });
   });
 
-  it("satisfies EN 16931, has no payment reference, and posts nothing to the building's ledger", () => {
+  it("the invoice satisfies EN 16931, has no payment reference, and posts nothing to the building's ledger", () => {
     expect(invoice).toMatchObject({ total: 10_000, status: "paid", reference: null });
     expect(findBrokenRules(ublOf(invoice, timeZone))).toEqual([]);
     expect(buildInvoiceEntry(invoice).lines).toEqual([]);
   });
 
-  it("a seller without a tax id is outside the scope of tax, and gets no XML if tax is charged anyway", () => {
+  it("an invoice from a seller without a tax id is marked as not subject to tax, and has no XML if it charges tax anyway", () => {
     const sellerWithoutTaxId = { ...seller, taxId: null };
     const categories = (overrides: object) =>
       buildJobSale({ ...job, ...overrides }, "Olga", settings).lines.map(

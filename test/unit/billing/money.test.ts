@@ -61,7 +61,7 @@ describe("money", () => {
       );
   });
 
-  it("splits an amount into whole parts that add up and are within one unit of their exact share", () => {
+  it("splits an amount into integer parts that add up to it, each within one cent of its exact share", () => {
     const weights = fc.array(fc.integer({ min: 0, max: 10_000 }), {
       minLength: 1,
       maxLength: 40,
@@ -88,7 +88,7 @@ describe("money", () => {
     );
   });
 
-  it("gives the leftover cent to the largest remainder, or to the first of equal parts", () => {
+  it("gives the leftover cent to the part with the largest remainder, or to the first part in a tie", () => {
     expect(splitByWeights(100, [1, 1, 1])).toEqual([34, 33, 33]);
     expect(splitByWeights(-100, [1, 1, 1])).toEqual([-34, -33, -33]);
     expect(splitByWeights(1, [250, 9_750])).toEqual([0, 1]);

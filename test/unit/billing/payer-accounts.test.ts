@@ -137,7 +137,7 @@ describe("a payer without a user account", () => {
     ["as a namesake in another flat", { unitId: "2", address: "Elm, 2" }, false],
     ["as the flat's buyer", { name: "Bea" }, false],
     ["as a login that calls itself so", { payerId: "u", ledger: "u" }, false],
-  ])("decides whether it is the same payer account: %s", (_, overrides, isSame) => {
+  ])("decides whether two payers share the same account: %s", (_, overrides, isSame) => {
     const book = new AccountBook(NOW);
     const { _id } = findOrOpenAccount(book, "b", ida);
     expect(findOrOpenAccount(book, "b", { ...ida, ...overrides })._id === _id).toBe(
@@ -176,7 +176,7 @@ describe("matching bank transfers", () => {
     ).toEqual([{ accountId: "ann", amount: 700, invoiceIds: ["one"] }]);
   });
 
-  it("prefers a known payer's only invoice of that amount, and leaves an unknown payer's transfer unmatched", () => {
+  it("matches a known payer's transfer to their only invoice of that amount, and leaves an unknown payer's unmatched", () => {
     const findPreferredInvoices = (amount: number, debts: Debt[], accountIds = ["ann"]) =>
       splitTransfer(amount, { namedInvoices: [], accountIds, debts })?.[0]?.invoiceIds;
     expect(findPreferredInvoices(2_000, [smallDebt, largeDebt])).toEqual(["two"]);

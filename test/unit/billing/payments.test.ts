@@ -214,7 +214,7 @@ describe("long-running payments", () => {
 });
 
 describe("refunds", () => {
-  it("allows at most the unrefunded amount, and rejects unpaid and disputed payments", () => {
+  it("a refund can't exceed the amount left to refund, and an unpaid or disputed payment can't be refunded", () => {
     const requestRefund = (payment: PaymentDoc, amount?: number) =>
       newRefund("r", payment, { key: "k", amount, reason: "goodwill" }, now);
     expect(requestRefund(paidPayment).amount).toBe(1_200);
@@ -238,7 +238,7 @@ describe("refunds", () => {
 });
 
 describe("disputes", () => {
-  it("lists each missed dispute state once, and follows a revised decision", () => {
+  it("catches up on each missed dispute status once, including a revised decision", () => {
     expect(listDisputeStatusChanges(null, "lost")).toEqual(["opened", "lost"]);
     expect(listDisputeStatusChanges("opened", "won")).toEqual(["won"]);
     expect(listDisputeStatusChanges("opened", "opened")).toEqual([]);
@@ -248,7 +248,7 @@ describe("disputes", () => {
 });
 
 describe("chargebacks", () => {
-  it("splits a lost amount into debt and write-off, and the debt never exceeds the unrefunded amount", () => {
+  it("splits a chargeback into the payer's debt and a write-off, and the debt never exceeds the unrefunded amount", () => {
     const sum = fc.integer({ min: 0, max: 1_200 });
     fc.assert(
       fc.property(sum, sum, (refundedAmount, lostAmount) => {

@@ -29,8 +29,8 @@ const earning = (changes: Partial<EarningDoc> = {}): EarningDoc => ({
   ...changes,
 });
 
-describe("a provider's statement", () => {
-  it("totals the earnings per currency, excluding returned ones", () => {
+describe("a service provider's payout statement", () => {
+  it("totals the earnings per currency, excluding those that were returned to the customer", () => {
     const earnings = [
       earning(),
       earning({ status: "returned" }),

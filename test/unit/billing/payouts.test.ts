@@ -92,7 +92,7 @@ describe("provider earnings", () => {
     });
   });
 
-  it("a dispute stops the earning", () => {
+  it("a disputed job's earning is not paid out", () => {
     const disputed = { from: "completed", to: "disputed", version: 6 } as const;
     expect(
       applyEvents({}, { from: "delivered", to: "completed", version: 5 }, disputed)

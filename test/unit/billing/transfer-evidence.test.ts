@@ -43,9 +43,12 @@ it.each<[Partial<Evidence>, MatchResult]>([
   [{ iban: both, amount: ann }, likely],
   [{ iban: both, sender: ann, amount: both }, "unknown"],
   [{ sender: ann, amount: ann }, "unknown"],
-])("the evidence %j gives the verdict %j", (evidence, verdict) => {
-  expect(identifyPayer({ ...NO_EVIDENCE, ...evidence })).toEqual(verdict);
-});
+])(
+  "a transfer with the clues %j about its payer gets the match result %j",
+  (evidence, verdict) => {
+    expect(identifyPayer({ ...NO_EVIDENCE, ...evidence })).toEqual(verdict);
+  },
+);
 
 it("finds payer names as banks spell them, but not in months, street names or legal forms", () => {
   const accounts = {
@@ -66,7 +69,7 @@ it("finds payer names as banks spell them, but not in months, street names or le
   expect(names.findInText("for Bob Müller and Korn")).toEqual([bob, ["firm"]]);
 });
 
-it("reads an invoice number that contains a space in both ways, unless the second part is a date", () => {
+it("an invoice number followed by a space and digits is read with and without those digits, unless they form a date", () => {
   expect(listPossibleNumbers("ELM-2026-1 7")).toEqual(["ELM-2026-1", "ELM-2026-17"]);
   expect(listPossibleNumbers("ELM-2026-1 12/2026")).toEqual(["ELM-2026-1"]);
 });

@@ -91,7 +91,7 @@ describe("cancellation", () => {
       codeOf(() => cancel({ ...paid, status: "completed" }, ann, undefined, now)),
     ).toBe("ILLEGAL_BOOKING_STEP");
   });
-  it("under a decreasing policy, the refund never rises over time and stays between 0 and the price", () => {
+  it("if the policy's refund rates decrease, a later cancellation never refunds more, and never more than the price", () => {
     const tiers = fc.array(
       fc.record({ hoursBefore: fc.nat(100), refundPercent: fc.nat(100) }),
       { maxLength: 5 },
@@ -137,7 +137,7 @@ describe("moving a booking", () => {
     ).toBe("MOVE_CHANGES_PRICE");
   });
   it.each([0, 20])(
-    "keeps the original amount %d after the resource's price has changed",
+    "a moved booking keeps its original price of %d even if the resource's price has changed",
     (amount) => {
       const moved = move(booking({ amount }), bookable({ price: 15 }), newSpan, ann, now);
       expect(moved).toMatchObject({ from: newSpan.from, amount });
@@ -168,7 +168,7 @@ describe("moving a booking", () => {
       "confirmed",
     );
   });
-  it("a resident's move of an unpaid booking made by staff needs approval after the payment", () => {
+  it("if a resident moves an unpaid booking that staff made, the booking needs approval after it is paid", () => {
     const approvalResource = bookable({ needsApproval: true });
     const unpaidBooking = booking({ status: "pending_payment", needsApproval: false });
     const statusWhenPaid = (actor) =>

@@ -52,7 +52,7 @@ const toReservations = (
 ): Reservation[] =>
   spans.map((span) => newClaim("id", resource._id, span, addBuffers(resource, span), []));
 
-describe("booking claims", () => {
+describe("claiming slots for a booking", () => {
   const hours = fc
     .tuple(fc.integer({ min: 0, max: 48 }), fc.integer({ min: 1, max: 6 }))
     .map(([start, length]) => ({
@@ -65,7 +65,7 @@ describe("booking claims", () => {
     bufferAfterMinutes: fc.constantFrom(0, 30, 120),
   });
 
-  it("claims are unique and sorted, and a booking is rejected only if the capacity is reached", () => {
+  it("no place in a slot is claimed twice, and a booking is rejected only if the capacity is reached", () => {
     fc.assert(
       fc.property(rules, fc.array(hours, { maxLength: 40 }), (rule, spans) => {
         const resource = bookable({ openingHours: ALWAYS_OPEN, ...rule });
@@ -98,7 +98,7 @@ describe("booking claims", () => {
     );
   });
 
-  it("finds no place if existing bookings already fill a reduced capacity", () => {
+  it("rejects a booking if existing bookings already fill a capacity that was reduced", () => {
     const span = { from: utc("2027-03-02T10:00"), to: utc("2027-03-02T11:00") };
     const resource = bookable({ capacity: 3 });
     const claims = book(resource, [span, span]).flatMap(
@@ -215,7 +215,7 @@ describe("availability", () => {
     expect(reasons(soon)).toEqual([["past", "past", "past", "too_soon", "too_soon"]]);
   });
 
-  it("counts the free places, and considers slots beyond the requested range for the minimum length", () => {
+  it("counts a slot's free places, and looks beyond the requested range when checking the minimum booking length", () => {
     const [day] = getAvailability(
       { capacity: 3 },
       { from: "2027-03-02T09:00", to: "2027-03-02T11:00" },
@@ -233,7 +233,7 @@ describe("availability", () => {
     expect(last?.slots.map(({ reason }) => reason)).toEqual([null, null]);
   });
 
-  it("widens the queried range by the buffers", () => {
+  it("extends the queried time range by the buffer times before and after a booking", () => {
     const hour = 3_600_000;
     const range = { from: +utc("2027-03-02T01:00"), to: +utc("2027-03-02T23:00") };
     const { from, to } = widenRange(

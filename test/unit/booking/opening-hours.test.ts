@@ -181,7 +181,7 @@ describe("opening hours past midnight", () => {
     expect(verdict(room, "2027-03-02T15:00", "2027-03-02T20:00")).toBe("NOT_A_SLOT");
   });
 
-  it("special hours past midnight end where the next day's hours begin", () => {
+  it("special opening hours that run past midnight end when the next day's opening hours begin", () => {
     const always = { days: [6], from: "00:00", to: "24:00" };
     const party = {
       exceptions: [{ date: "2027-03-05", hours: [{ from: "20:00", to: "04:00" }] }],
@@ -229,7 +229,7 @@ describe("opening hours past midnight", () => {
 describe("contradictory booking rules", () => {
   const getErrorCode = (rules: Partial<RulesParams>) => codeOf(() => bookable(rules));
   const days = [1];
-  it("rejects empty or overlapping hours, duplicate exceptions and invalid lengths, each with its code", () => {
+  it("rejects empty or overlapping opening hours, duplicate exception dates and invalid booking lengths with specific codes", () => {
     expect(getErrorCode({ openingHours: [{ days, from: "10:00", to: "10:00" }] })).toBe(
       "OPENING_EMPTY",
     );

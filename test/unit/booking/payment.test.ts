@@ -30,7 +30,7 @@ const paidBooking = (status: BookingStatus): BookingDoc => ({
 });
 
 describe("payment of a booking", () => {
-  it("a payment confirms the held booking, or passes it on for approval", () => {
+  it("a payment confirms the reserved booking, or moves it on to approval if approval is required", () => {
     expect(applyPayment(unpaidBooking(), "p", now)).toMatchObject({
       late: false,
       booking: { status: "confirmed", paymentId: "p" },
@@ -42,7 +42,7 @@ describe("payment of a booking", () => {
     });
   });
 
-  it("a delayed payment event expires the booking if its check-in window or its time has passed", () => {
+  it("a booking expires if its payment event arrives after the check-in window or the booked time has passed", () => {
     const checkIn = { opensMinutesBefore: 10, closesMinutesAfter: 15 };
     const paidAfter = (minutes, rules) =>
       applyPayment(
@@ -59,7 +59,7 @@ describe("payment of a booking", () => {
     expect(paidAfter(60)).toMatchObject({ status: "expired", paymentId: "p" });
   });
 
-  it("a payment for a booking that has ended or is already paid is marked as late, only once", () => {
+  it("a payment counts as late if its booking is expired, cancelled, rejected or already paid", () => {
     for (const status of ["expired", "cancelled", "rejected"] as const) {
       const lateResult = applyPayment({ ...unpaidBooking(), status }, "p", now);
       expect(lateResult).toMatchObject({

@@ -80,7 +80,7 @@ describe("recurring bookings", () => {
     ["put forward", "2027-03-20", "2027-03-28T01:00:00.000Z"],
     ["put back", "2027-10-23", "2027-10-31T00:00:00.000Z"],
   ])(
-    "an occurrence until 02:00 ends with the opening hours when the clock is %s",
+    "an occurrence that lasts until 02:00 ends at closing time on the night when the clock is %s",
     (_, day, end) => {
       const saturdays = [{ days: [6], from: "22:00", to: "02:00" }];
       const [, second] = listSeriesDates(
@@ -143,7 +143,7 @@ describe("changed opening hours", () => {
   const hours = (from: string, to: string) => ({
     openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from, to }],
   });
-  it("a change affects only bookings in a time that is now closed", () => {
+  it("changing the opening hours affects only bookings that now fall outside them", () => {
     expect(isAffected(hours("08:00", "13:00"))).toBe(false);
     expect(isAffected(hours("08:00", "12:00"))).toBe(true);
     expect(isAffected(hours("12:00", "20:00"))).toBe(true);
@@ -152,7 +152,7 @@ describe("changed opening hours", () => {
     expect(isAffected({ slotMinutes: 90, capacity: 2 })).toBe(false);
     expect(isAffected({ status: "inactive" })).toBe(true);
   });
-  it("a change does not affect a booking whose time was already closed before", () => {
+  it("changing the opening hours does not affect a booking that was already outside them", () => {
     const night = span("2027-03-05T22:00:00Z", "2027-03-05T23:00:00Z");
     expect(
       isAffectedByChange(
@@ -181,7 +181,7 @@ describe("waiting list entries", () => {
     now,
   );
   const at = (hours: number) => new Date(now.getTime() + hours * HOUR);
-  it("an offer lasts two hours, or until the booked time starts", () => {
+  it("an offer of a freed slot lasts two hours, or until the slot starts", () => {
     expect(withOffer(entry, now)).toMatchObject({
       status: "offered",
       offeredUntil: at(2),
@@ -191,7 +191,7 @@ describe("waiting list entries", () => {
     const late = new Date(entry.from.getTime() - HOUR);
     expect(withOffer(entry, late).offeredUntil).toEqual(entry.from);
   });
-  it("an entry expires at its start time or with its offer, and only a current offer can be accepted", () => {
+  it("an entry expires when its slot starts or its offer lapses, and a lapsed offer can't be accepted", () => {
     const offered = withOffer(entry, now);
     expect([
       getExpiryTime(entry),

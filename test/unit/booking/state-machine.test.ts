@@ -39,7 +39,7 @@ describe("a new booking", () => {
     expect(status({ needsApproval: true }, toBooker(manager, "house"))).toBe("confirmed");
     expect(status({ price: 500, needsApproval: true })).toBe("pending_payment");
   });
-  it("prices a booking by its length, and holds it for 15 minutes or until it starts", () => {
+  it("a booking is priced by its length, and is reserved for 15 minutes or until it starts", () => {
     const createBooking = (rules: object, bookedSpan = span) =>
       newBooking("id", bookable(rules), booker, bookedSpan, now);
     expect(createBooking({ price: 999, slotMinutes: 30 }).amount).toBe(999);
@@ -88,7 +88,7 @@ describe("booking state machine", () => {
         if (transition) expect(TRANSITIONS[status]).toContain(transition.to);
       }
   });
-  it("a cancelled, rejected or expired booking frees its weekly quota, but a no-show does not", () => {
+  it("a cancelled, rejected or expired booking does not count against the weekly quota, but a no-show does", () => {
     const getQuotaAfter = (to: BookingStatus, from: BookingStatus) =>
       changeStatus(booking({ status: from, quota: "q" }), to, null, now).quota;
     expect(getQuotaAfter("cancelled", "confirmed")).toBeUndefined();

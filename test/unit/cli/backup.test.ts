@@ -71,7 +71,7 @@ describe("instructions after a restore", () => {
     );
   });
 
-  it("warns about the outbox retention, and limits the republishing to the inbox retention", () => {
+  it("for an old backup, warns that the outboxes no longer cover it, and limits republishing to the inbox retention period", () => {
     expect(stepsAfter(10)).toContain("The outboxes cover 7 days");
     expect(stepsAfter(40)).toContain("outbox republish --from 2026-12-11T13:00:00.000Z");
   });

@@ -26,7 +26,7 @@ function newDir(): string {
   return dir;
 }
 
-describe("claiming the data directory", () => {
+describe("locking the data directory", () => {
   /**
    * Starts an idle process with these words on its command line. Waits for its first output, because /proc shows the
    * words only once the process runs.
@@ -94,17 +94,20 @@ describe("claiming the data directory", () => {
     },
   );
 
-  itOnLinux("can stop a running backup, but never a restore", async () => {
-    const dir = newDir();
-    const restore = await spawnIdleProcess("cli/commands/restore.ts");
-    writeFileSync(join(dir, "supervisor.pid"), String(restore));
-    await expect(claimDataDir(dir, { stopsBackup: true })).rejects.toThrow(
-      "The command restore is working on the data",
-    );
-    const backup = await spawnIdleProcess("cli/commands/backup.js");
-    writeFileSync(join(dir, "supervisor.pid"), String(backup));
-    await expect(claimDataDir(dir)).rejects.toThrow("The command backup");
-    await claimDataDir(dir, { stopsBackup: true });
-    expect([restore, backup].map(isAlive)).toEqual([true, false]);
-  });
+  itOnLinux(
+    "with the option stopsBackup, stops a running backup to get the lock, but never stops a restore",
+    async () => {
+      const dir = newDir();
+      const restore = await spawnIdleProcess("cli/commands/restore.ts");
+      writeFileSync(join(dir, "supervisor.pid"), String(restore));
+      await expect(claimDataDir(dir, { stopsBackup: true })).rejects.toThrow(
+        "The command restore is working on the data",
+      );
+      const backup = await spawnIdleProcess("cli/commands/backup.js");
+      writeFileSync(join(dir, "supervisor.pid"), String(backup));
+      await expect(claimDataDir(dir)).rejects.toThrow("The command backup");
+      await claimDataDir(dir, { stopsBackup: true });
+      expect([restore, backup].map(isAlive)).toEqual([true, false]);
+    },
+  );
 });

@@ -6,7 +6,7 @@ import { expect, it } from "@jest/globals";
 import { Progress, readProgress } from "../../../cli/demo/progress.ts";
 import { startCheckup } from "../../../services/ops/actions/checkup.ts";
 
-it("a resumed demo step skips completed requests, repeats unanswered ones, and rebuilds rejected ones", async () => {
+it("resumed demo seeding skips completed requests, resends unanswered ones unchanged, and builds rejected ones anew", async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), "residents-demo-"));
   const file = join(folder.path, "progress");
   const sent = [];
@@ -32,7 +32,7 @@ it("a resumed demo step skips completed requests, repeats unanswered ones, and r
   expect(readProgress(file)).toEqual({ done: ["bookings"], commands: {} });
 });
 
-it("starting the checkup that sends a failing event returns 404 in production", () =>
+it("the demo action that sends a deliberately failing event returns 404 in production", () =>
   expect(
     startCheckup.run({
       params: { greet: "a@example.com" },

@@ -30,20 +30,23 @@ afterAll(() => {
 it.each([
   [206, "def"],
   [200, "abcdef"],
-])("completes a partial download if the hub responds with %d", async (status, body) => {
-  writeFileSync(path, "abc");
-  let requestHeaders = {};
-  handleRequest = ({ headers }, response) => {
-    requestHeaders = headers;
-    response.writeHead(status).end(body);
-  };
-  await download(file, folder, { HF_ENDPOINT, HF_TOKEN: "token" });
-  expect(requestHeaders).toMatchObject({
-    range: "bytes=3-",
-    authorization: "Bearer token",
-  });
-  expect(readFileSync(path, "utf8")).toBe("abcdef");
-});
+])(
+  "completes a partial download if the download server responds with %d",
+  async (status, body) => {
+    writeFileSync(path, "abc");
+    let requestHeaders = {};
+    handleRequest = ({ headers }, response) => {
+      requestHeaders = headers;
+      response.writeHead(status).end(body);
+    };
+    await download(file, folder, { HF_ENDPOINT, HF_TOKEN: "token" });
+    expect(requestHeaders).toMatchObject({
+      range: "bytes=3-",
+      authorization: "Bearer token",
+    });
+    expect(readFileSync(path, "utf8")).toBe("abcdef");
+  },
+);
 
 it.each<[string, RequestListener, object]>([
   ["wrong checksum", (_, response) => response.end("abcxyz"), {}],

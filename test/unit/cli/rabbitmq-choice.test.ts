@@ -72,7 +72,7 @@ describe("choice of the RabbitMQ installation", () => {
     },
   );
 
-  it("follows RABBITMQ_VERSION", async () => {
+  it("uses the version set in RABBITMQ_VERSION", async () => {
     const machine: Machine = { apt: "3.10", conda: true };
     expect(await choose(machine, { version: "3.10" })).toBe("apt 3.10");
     expect(await choose(machine, { version: "4.1.3" })).toBe("conda 4.1");
@@ -81,7 +81,7 @@ describe("choice of the RabbitMQ installation", () => {
     );
   });
 
-  it("fails rather than use a different series than the one that wrote the data", async () => {
+  it("fails rather than use a different RabbitMQ release series than the one that wrote the data", async () => {
     await expect(choose({ system: "3.10" }, writtenBy("4.2"))).rejects.toThrow(
       "RabbitMQ 4.2, which wrote /data/rabbitmq, was not found; remedy",
     );
@@ -94,7 +94,7 @@ describe("choice of the RabbitMQ installation", () => {
     );
   });
 
-  it("detects an installation's series from its plugin folder", () => {
+  it("detects an installation's release series from its plugin folder", () => {
     const home = mkdtempSync(join(tmpdir(), "residents-rabbit-"));
     const server = join(home, "sbin/rabbitmq-server");
     try {

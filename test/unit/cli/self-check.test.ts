@@ -49,10 +49,10 @@ describe("e-mails to administrators", () => {
     expect(listMails("x".repeat(90), "paused")).toEqual(["60 begun"]);
   });
 
-  it("reports a fault once, even if its figures change, and reports its end once", () =>
+  it("sends one e-mail when a fault begins and one when it ends, even if its figures change in between", () =>
     expect(listMails(`-xxx${quiet(30)}`)).toEqual(["1 begun", "14 ended"]));
 
-  it("does not report a fault's end while the check has no result", () =>
+  it("does not report a fault as ended while its check returns no result", () =>
     expect(listMails(`x${"?".repeat(30)}`)).toEqual(["0 begun"]));
 
   it("does not report a short restart, but reports a service that stays down", () => {
@@ -110,7 +110,7 @@ describe("fault detection", () => {
     expect(codes(1, { failure: { reason: "No room" } })).toEqual(["backup_failed"]);
   });
 
-  it("reports each health problem once, and not again as a service that is not ready", () => {
+  it("reports a health problem once, without also reporting the affected service as not ready", () => {
     const problem = {
       code: "no_consumer",
       subject: "ai.q",

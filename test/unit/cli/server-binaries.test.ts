@@ -136,7 +136,7 @@ describe("choosing mongod", () => {
     },
   );
 
-  it("uses a different series than the data's only if MONGODB_VERSION asks for it", async () => {
+  it("uses a different release series than the one that wrote the data only if MONGODB_VERSION asks for it", async () => {
     const inPath = mongod("path/mongod", "8.0.9");
     await expect(findMongod(bin, createDataFolder("7.0.1"))).rejects.toThrow(
       /MongoDB 7.0, which wrote .+, was not found, .+; remedy/,
@@ -271,7 +271,7 @@ describe("updating the binaries", () => {
     expect(readdirSync(bin)).toEqual(["conda", "mongod"]);
   });
 
-  it("ignores a mongod that the user has linked", async () => {
+  it("does not update a mongod that the user has symlinked", async () => {
     symlinkSync(mongod("opt/mongod", "8.0.9"), join(bin, "mongod"));
     expect(await listFindings()).toEqual([]);
   });
@@ -290,7 +290,7 @@ describe("updating the binaries", () => {
     expect(existsSync(join(bin, "rabbitmq-4.2/.complete"))).toBe(true);
   });
 
-  it("offers an update of Debian's packages when apt has a newer build, but never to another series", async () => {
+  it("offers to update Debian's packages when apt has a newer build of the same release series only", async () => {
     const home = "bin/rabbitmq/usr/lib/rabbitmq/lib/rabbitmq_server-3.10.8";
     writeScript(`${home}/sbin/rabbitmq-server`);
     writeScript(`${home}/plugins/rabbit_common-3.10.8`);

@@ -39,7 +39,7 @@ function captureOutput(): () => string {
   return () => log.mock.calls.join("\n");
 }
 
-describe("init command", () => {
+describe("the command `init`", () => {
   const requiredArgs = [
     "--url=https://München.example/",
     "--admin=ann@example.com",
@@ -101,7 +101,7 @@ describe("checks and hints shared by all commands", () => {
     return home;
   }
 
-  it("refuses to run as root only in an installation set up by init", () => {
+  it("refuses to run as root only in an installation set up by `init`", () => {
     expect(() => checkUserAndFolder(prepareInstallation(0))).toThrow(
       "sudo -iu residents",
     );
@@ -117,7 +117,7 @@ describe("checks and hints shared by all commands", () => {
     expect(() => checkUserAndFolder(subfolder)).not.toThrow();
   });
 
-  it("suggests systemctl only in an installation set up by init", () => {
+  it("suggests systemctl only in an installation set up by `init`", () => {
     expect(serviceCommand("stop", prepareInstallation(1_000))).toBe(
       "sudo systemctl stop residents",
     );
@@ -142,7 +142,7 @@ describe("checks and hints shared by all commands", () => {
   });
 });
 
-describe("doctor command", () => {
+describe("the command `doctor`", () => {
   it("warns about a nearly full disk, and fails if almost no space is left", () => {
     const check = (bavail: number) => () =>
       checkDisk("/data", { bavail, blocks: 1_000, bsize: 1e8 });
@@ -152,7 +152,7 @@ describe("doctor command", () => {
     expect(check(9)).not.toThrow(Advice);
   });
 
-  it("a new installation without a backup gets only a warning for its first night", () => {
+  it("a missing backup is only a warning until a new installation's first night has passed", () => {
     const now = new Date();
     const check = (hours: number) => () =>
       checkBackup({ _id: "latest", at: earlier(now, hours * HOUR_MS), place: null }, now);
@@ -161,7 +161,7 @@ describe("doctor command", () => {
     expect(check(27)).not.toThrow(Advice);
   });
 
-  it("reports a failed backup even if the latest one is still recent", () => {
+  it("reports a failed backup even if the last successful backup is recent", () => {
     const at = new Date();
     const failure = { at, reason: "No room" };
     expect(() => checkBackup({ _id: "latest", at, place: null, failure }, at)).toThrow(
@@ -169,7 +169,7 @@ describe("doctor command", () => {
     );
   });
 
-  it("reports an outdated patch version of a known server series", () => {
+  it("reports a server version for which a newer patch release is known", () => {
     const check =
       (version: string, updates = []) =>
       () =>

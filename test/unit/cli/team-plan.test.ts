@@ -23,9 +23,11 @@ it.each<[Partial<Team>, RegExp]>([
   [{ publishes: ["*.created"] }, /no routing key/],
   [{ publishes: ["a.b|.*"] }, /no routing key/],
   [{ publishes: ["payment.*"] }, /an event of billing/],
-])("rejects the team %j", (team, reason) => expect(() => plan(team)).toThrow(reason));
+])("`npm run team` rejects the invalid team definition %j", (team, reason) =>
+  expect(() => plan(team)).toThrow(reason),
+);
 
-it("a team may publish a product event if it is named in full", () =>
+it("a team may publish one of the product's own events if it lists the full event name", () =>
   expect(plan({ publishes: ["ai.summary_ready"] }).topics.write).toBe(
     "^(ai\\.summary_ready)\\z",
   ));

@@ -162,7 +162,7 @@ describe("visibility of posts", () => {
     );
   });
 
-  it("the directory's audience check for mentions agrees with canSee", () => {
+  it("the check of who can be mentioned in a post agrees with canSee", () => {
     fc.assert(
       fc.property(actorArb, postArb, moveInTimeArb, (user, doc, since) => {
         const homes = toHomes(user, since);
@@ -194,7 +194,7 @@ describe("visibility of posts", () => {
     ).toBe(false);
   });
 
-  it("rejects an empty audience, an emergency for only part of the building, and a public ordinary post", () => {
+  it("rejects an empty audience, an emergency post for only part of the building, and an ordinary post marked as public", () => {
     expect(() => parseAudience({ type: "unit" }, "post")).toThrow(
       expect.objectContaining({ code: "AUDIENCE_UNNAMED" }),
     );

@@ -142,7 +142,7 @@ describe("posts and comments", () => {
 describe("moderation", () => {
   const ordinaryReporter = { isStaff: false, upheld: 0, dismissed: 0 };
 
-  it("weights a flag by its reason and by the reporter's role and history", () => {
+  it("a user's report is weighted by its reason and by the reporter's role and history", () => {
     expect(computeFlagWeight("spam", ordinaryReporter)).toBe(1);
     expect(computeFlagWeight("hate", ordinaryReporter)).toBe(3);
     expect(
@@ -154,7 +154,7 @@ describe("moderation", () => {
     ).toBe(3);
   });
 
-  it("automatically hides only residents' posts whose current revision is not approved", () => {
+  it("a post is hidden automatically only if a resident wrote it and its current revision is not approved", () => {
     expect(mayHideAutomatically(post())).toBe(true);
     expect(mayHideAutomatically(post({ approvedRevision: 1 }))).toBe(false);
     expect(mayHideAutomatically(post({ approvedRevision: 1, revision: 2 }))).toBe(true);
@@ -163,7 +163,7 @@ describe("moderation", () => {
       expect(mayHideAutomatically(post({ kind }))).toBe(false);
   });
 
-  it("new flags update an open case, and a case can be decided only once", () => {
+  it("new reports are added to the open moderation case, and a case can be decided only once", () => {
     const subject = { contentType: "post" as const, contentId: "p" };
     const openedCase = newCase(
       "c",
@@ -214,7 +214,7 @@ describe("conversations", () => {
   const groupChat = newConversation("c", "lime", ["ann", "bob", "cleo"], undefined, now);
   const noBlocks = new Set<string>();
 
-  it("a conversation of two has the same key whoever starts it, and a group has none", () => {
+  it("a two-person conversation has the same unique key whoever starts it, and a group conversation has no key", () => {
     expect(newConversation("c", "lime", ["b", "a"], undefined, now).pair).toBe(
       buildPairKey("lime", "a", "b"),
     );
@@ -252,7 +252,7 @@ describe("conversations", () => {
     expect(unread(markRead(afterTwoMessages, "bob", 1, now))).toEqual([0, 1, 1]);
   });
 
-  it("shows a forgotten participant as a former resident", () => {
+  it("shows a participant whose data was erased as a former resident", () => {
     const afterLeaving = removeParticipant(groupChat, "bob", now, { forget: true });
     expect(afterLeaving.participants[1]).toEqual({ userId: null, left: true, unread: 0 });
     const ann = withName(newPerson("ann"), "Ann", 1);

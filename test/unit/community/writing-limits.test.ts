@@ -106,7 +106,7 @@ describe("writing limits", () => {
     expect(codeOf(() => recordText(log, invitation, now))).toEqual(["SAME_TEXT"]);
   });
 
-  it("the log keeps no plain text, and drops entries after a day", () => {
+  it("the history used for the limits stores no plain text, and drops entries after a day", () => {
     const log = recordText(
       recordText(account(100), submission("post"), now),
       submission("post", "Another one of them"),
@@ -117,7 +117,7 @@ describe("writing limits", () => {
   });
 });
 
-it("a silenced user can write again when the silence ends", () => {
+it("a muted user can write again when the mute expires", () => {
   const silence = {
     _id: "s",
     buildingId: "b",

@@ -7,7 +7,7 @@ const { runAsTask, unwatchRunningCode, watchRunningCode } = await import(
   "../../../mixins/compat/restore-input/run-as-task.ts?own"
 );
 
-it("the hook stays enabled until its last user unregisters, and a new task enables it again", async () => {
+it("the async hook stays enabled until its last user unregisters, and is enabled again by a new task", async () => {
   let resumes = 0;
   const task = { hasEnded: false, resume: () => resumes++, suspend() {} };
   const isResumeTracked = async (meanwhile) => {

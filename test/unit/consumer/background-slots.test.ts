@@ -28,7 +28,7 @@ describe("BackgroundSlots", () => {
     expect(slots.taken).toBe(false);
   });
 
-  it("moves on to the next waiter if a waiter doesn't take the slot or queues again", () => {
+  it("offers the slot to the next waiter if a waiter declines it or rejoins the queue", () => {
     const slots = new BackgroundSlots(1, 0);
     const calledWaiters: string[] = [];
     const end = slots.begin();
@@ -65,7 +65,7 @@ describe("BackgroundSlots", () => {
     expect(slots.taken).toBe(false);
   });
 
-  it("calls a waiter once as overdue if the slot's holder hangs", async () => {
+  it("if the task holding the slot hangs, a waiter's callback is called once with the overdue flag", async () => {
     const slots = new BackgroundSlots(1, 20);
     slots.begin();
     const overdue = await new Promise<boolean>((resolve) => slots.wait(resolve));

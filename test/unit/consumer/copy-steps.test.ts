@@ -37,7 +37,7 @@ function run(...outcomes: Outcome[]) {
 }
 
 describe("copying a failed message", () => {
-  it("drops the sender's user_id and expiration, and keeps the login in a header", () => {
+  it("the copy drops the properties user_id and expiration, and keeps the sender's login name in a header", () => {
     const [copy] = run({ kind: "routed" }).copies;
     expect(copy).not.toHaveProperty("userId");
     expect(copy).not.toHaveProperty("expiration");

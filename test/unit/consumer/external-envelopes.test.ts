@@ -69,7 +69,7 @@ describe("envelopes from external producers", () => {
 });
 
 describe("event types without a contract", () => {
-  it("accepts the event unvalidated if a wildcard binding matches it", () => {
+  it("accepts the event without validation if the consumer subscribes to it with a wildcard", () => {
     const parcel = { eventType: "parcel.created", version: "v7", payload: { any: 1 } };
     expect(read(encode(parcel), { producer: "parcels" })).toMatchObject(parcel);
   });

@@ -103,7 +103,7 @@ describe("batch scheduling", () => {
       { numRuns: 500 },
     );
 
-  it("schedules each message once, in order per aggregate, and never batches unbatchable or suspect ones", () => {
+  it("schedules each message once, in order per aggregate, and never batches one that is unbatchable or suspected of failing", () => {
     forEveryPlan(({ items: chunk, kind }) => {
       expect(chunk.length).toBeGreaterThan(0);
       expect(chunk.length).toBeLessThanOrEqual(
@@ -117,7 +117,7 @@ describe("batch scheduling", () => {
     });
   });
 
-  it("never runs one aggregate in two transactions, runs a suspect message alone, and respects the limits", () => {
+  it("never handles one aggregate in two concurrent transactions, and respects the batch and concurrency limits", () => {
     forEveryPlan((plan, runningPlans) => {
       expect(
         runningPlans
@@ -136,14 +136,14 @@ describe("batch scheduling", () => {
     });
   });
 
-  it("runs no other shared batch while a batch with a handleAll handler is running", () => {
+  it("a batch that uses a handleAll handler never runs concurrently with another multi-event batch", () => {
     forEveryPlan((plan, runningPlans) => {
       const shared = [...runningPlans, plan].filter(({ kind }) => kind === "shared");
       if (shared.some(usesHandleAll)) expect(shared).toHaveLength(1);
     });
   });
 
-  it("in an ordered service, no message overtakes an earlier one of its aggregate, and the others still run", () => {
+  it("in an ordered service, a message never overtakes an earlier one of its aggregate, and other aggregates are not blocked", () => {
     const mayWait = fc
       .tuple(candidate, fc.nat(5))
       .map(([item, n]) => (n === 0 ? { ...item, dueAt: 2 } : item));
@@ -186,7 +186,7 @@ describe("batch scheduling", () => {
     },
   );
 
-  it("starts a second shared batch during the first only if enough events are waiting", () => {
+  it("starts a second concurrent batch only if enough events are waiting", () => {
     const buffer: Candidate[] = Array.from({ length: 8 }, (_, n) => ({
       state: { deliveryCount: 0 },
       handler: { batch: true },
@@ -222,7 +222,7 @@ describe("batching", () => {
   };
   const kind = fc.constantFrom(...(Object.keys(kinds) as (keyof typeof kinds)[]));
 
-  it("groups only adjacent events that have the same handleAll, keeping their order", () => {
+  it("groups adjacent events that have the same handleAll handler, keeping their order", () => {
     fc.assert(
       fc.property(fc.array(kind, { maxLength: 30 }), (names) => {
         const workItems = names.map((name) => ({
@@ -241,7 +241,7 @@ describe("batching", () => {
     );
   });
 
-  it("waits for more events until the first deadline, an event without lingerMs, or a full batch", () => {
+  it("waits for more events until the earliest lingerMs expires, an event without lingerMs arrives, or the batch is full", () => {
     const work = (lingerMs: number | undefined, receivedAt: number) =>
       ({ handler: lingerMs === undefined ? {} : { lingerMs }, receivedAt }) as Pick<
         WorkItem,
@@ -254,7 +254,7 @@ describe("batching", () => {
     expect(computeLingerMs([work(100, 0), work(100, 0)], 2, 0)).toBe(0);
   });
 
-  it("events without a handler wait longest, but don't delay other events", () => {
+  it("events without a handler may wait longest for a batch to fill, but don't delay other events", () => {
     const ignored = { handler: undefined, receivedAt: 0 };
     expect(computeLingerMs([ignored], 64, 60)).toBe(NO_HANDLER_LINGER_MS - 60);
     expect(computeLingerMs([ignored, { handler: {}, receivedAt: 50 }], 64, 60)).toBe(0);
@@ -326,7 +326,7 @@ describe("retry delays", () => {
     ]);
   });
 
-  it("an ordered service stops waiting before RabbitMQ's delivery limit is reached", () => {
+  it("an ordered service stops waiting out an outage before RabbitMQ's delivery limit is reached", () => {
     const state = { waitedMs: 0, deliveryCount: 16 };
     expect([mayWaitForOutage(state, false), mayWaitForOutage(state, true)]).toEqual([
       true,

@@ -82,7 +82,7 @@ describe("parsing a dead-lettered message", () => {
     expect(read(Buffer.from("other")).id).not.toBe(first.id);
   });
 
-  it("reports delivery_limit if RabbitMQ dead-lettered it, even with the headers of an earlier retry", () => {
+  it("reports the reason delivery_limit if RabbitMQ dead-lettered the message, even if it has headers from an earlier retry", () => {
     const death = { reason: "delivery_limit", queue: "lab.q", count: 1 };
     // The delivery count in the header is the dead-letter queue's own.
     expect(read(body, { "x-death": [death], "x-delivery-count": 3 })).toMatchObject({
@@ -209,7 +209,7 @@ describe("archiving a dead letter", () => {
   });
 
   it.each(["open", "discarded", "replaying"] as const)(
-    "drops a duplicate from the first retry cycle while the dead letter is %s",
+    "drops a duplicate of the original failed message while the dead letter is %s",
     (status) => {
       const episode = status === "replaying" ? 2 : 1;
       expect(

@@ -87,7 +87,7 @@ describe("replaying a dead letter", () => {
     ).toBe("replaying");
   });
 
-  it("repeats a running replay only when forced, and never with a new event id", () => {
+  it("restarting a replay that is in progress requires `force`, and can't use a new event id", () => {
     expect(() => decideReplay(deadLetter("replaying"), validConditions)).toThrow(
       DeadLetterStateError,
     );

@@ -49,13 +49,13 @@ describe("error responses", () => {
     },
   );
 
-  it("a missing payment provider keeps its code PAYMENTS_OFF, because retrying would not help", () => {
+  it("the error for a missing payment provider keeps its code PAYMENTS_OFF, because retrying would not help", () => {
     expect(toProblemResponse(new PaymentsOffError(), "r").problem.code).toBe(
       "PAYMENTS_OFF",
     );
   });
 
-  it("a 503 error keeps its code and message only if it is marked with tellReason", () => {
+  it("a 503 error shows its code and message to the client only if it has the flag tellReason", () => {
     const error = {
       status: 503,
       code: "BROKER_AWAY",

@@ -103,7 +103,7 @@ describe("graceful shutdown of the HTTP server", () => {
     expect(await heard).toBe("");
   });
 
-  it("closes requests that are unanswered at the deadline, returns their count, and can be called again", async () => {
+  it("closes the requests that are still unanswered at the deadline, and returns their count", async () => {
     const { server, inFlight, port } = await serve(() => {});
     const { socket, heard } = await connectClient(port);
     socket.write(REQUEST);

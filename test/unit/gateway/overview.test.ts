@@ -40,7 +40,7 @@ function createCountingSampler(readDurationMs = 0) {
 }
 
 describe("SharedSampler", () => {
-  it("reads once for all listeners, and gives a new one the latest sample", async () => {
+  it("takes one sample for all listeners, and gives a new listener the latest sample", async () => {
     const { sampler } = createCountingSampler();
     const first = collectSamples(sampler);
     await advanceTime(6_000);
@@ -109,7 +109,7 @@ describe("Overview streams", () => {
     expect([line.destroyed, hub.size]).toEqual([true, 0]);
   });
 
-  it("stays open during an outage of iam, but ends when the token expires", async () => {
+  it("a stream stays open while the iam service is down, but ends when the token expires", async () => {
     const { line, authorize } = openStream();
     authorize.mock.mockImplementation(() =>
       Promise.reject(new UnavailableError("Away.")),
@@ -120,7 +120,7 @@ describe("Overview streams", () => {
     expect(line.text).toContain("token_expired");
   });
 
-  it("ends within a minute after the user loses the role, even without an event", async () => {
+  it("a stream ends within a minute after the user loses the required role, even if no event announces it", async () => {
     const { line, authorize } = openStream();
     await advanceTime(1_000);
     authorize.mock.mockImplementation(() =>
@@ -130,7 +130,7 @@ describe("Overview streams", () => {
     expect(line.text).toContain("signed_out");
   });
 
-  it("closes at shutdown even if the client is not reading, and rejects new streams", async () => {
+  it("at shutdown, a stream is closed even if its client is not reading, and new streams are rejected", async () => {
     const { hub, line } = openStream();
     line.isFull = true;
     await advanceTime(STEP_MS);

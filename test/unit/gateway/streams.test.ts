@@ -108,7 +108,7 @@ describe("StreamHub", () => {
     hub.stop();
   });
 
-  it("buffers nothing for a slow client, and lets it catch up from the log once it drains", async () => {
+  it("buffers nothing for a slow client, which catches up from the event log once its socket drains", async () => {
     const { hub, open, add } = createHub();
     const slowClient = await open(person("ann"));
     slowClient.isFull = true;
@@ -143,7 +143,7 @@ describe("StreamHub", () => {
     hub.stop();
   });
 
-  it("stops a building's messages for a user who moved out, even if iam learns of it a moment later", async () => {
+  it("stops sending a building's events to a user who moved out, even if the iam service lags behind", async () => {
     const { hub, open, add, actors, checked: checkedTokens } = createHub();
     const home = { buildingId: "lime", unitId: "a1", relation: "tenant" };
     const ann = await open(person("ann", { memberships: [home] }));

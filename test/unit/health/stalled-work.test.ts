@@ -108,7 +108,7 @@ describe("queue health", () => {
     ).toEqual(["100 queue_growing", "230 ended"]);
   });
 
-  it("keeps a reported problem when another relay takes over the monitoring", () => {
+  it("an already reported problem stays reported when another relay takes over the monitoring", () => {
     const tracker = new SymptomTracker([{ code: "no_consumer", subject: "shop.q" }]);
     const { changes } = observe(
       (s) => ({ messages: +(s !== 100), consumers: +(s === 100), fails: s === 0 }),
@@ -132,7 +132,7 @@ describe("queue health", () => {
   });
 });
 
-it("the relay counts as stalled from 15 s after RabbitMQ's last response until the next one", () => {
+it("the relay counts as stalled once RabbitMQ has not responded for 15 s, until RabbitMQ responds again", () => {
   const tracker = new SymptomTracker();
   const isStalled = (isEmpty, outcomeCount, now) =>
     tracker.update(
@@ -157,7 +157,7 @@ it("reports a node that writes no heartbeat to MongoDB or can't reach RabbitMQ",
   ]);
 });
 
-it("a consumer is within its limits until the handler timeout, and while an event waits for a retry", () => {
+it("a consumer does not count as stalled before the handler timeout, or while an event waits for a retry", () => {
   const work = { receivedAt: 0, delivery: { message: { fields: {} } } };
   const running = [{ items: [work] }];
   const isWithinLimitsAt = (now, buffer = []) =>

@@ -22,7 +22,7 @@ const keys = {
 
 describe("encrypted secrets", () => {
   const sealer = new SecretCipher(Buffer.from("a key"));
-  it("decrypts only with the same key and owner, detects tampering, and encrypts differently each time", () => {
+  it("a secret decrypts only with the same key and owner, tampering is detected, and each encryption differs", () => {
     const sealed = sealer.encrypt("JBSWY3DPEHPK3PXP", A);
     expect(sealer.decrypt(sealed, A)).toBe("JBSWY3DPEHPK3PXP");
     expect(sealer.encrypt("JBSWY3DPEHPK3PXP", A)).not.toBe(sealed);

@@ -25,7 +25,7 @@ const session: SessionDoc = {
 };
 
 describe("refresh tokens", () => {
-  it("a token rotates once, may be repeated for 10 s, and counts as reused after that", () => {
+  it("a token is rotated on first use, is accepted again for 10 s, and counts as reused after that", () => {
     expect(decideRefresh(session, "present", now)).toBe("rotate");
     expect(decideRefresh(session, "previous", at(REFRESH_GRACE_MS))).toBe("repeat");
     expect(decideRefresh(session, "previous", at(REFRESH_GRACE_MS + 1))).toBe("reused");
@@ -44,7 +44,7 @@ describe("refresh tokens", () => {
 });
 
 describe("roles", () => {
-  it("building roles need a building, admin must have none, and resident can't be granted", () => {
+  it("a building role requires a building, the role admin must have none, and the role resident can't be granted", () => {
     for (const role of ["manager", "staff", "provider"] as const) {
       expect(buildRoleGrant(role, "house")).toEqual({ role, buildingId: "house" });
       expect(() => buildRoleGrant(role, undefined)).toThrow(
@@ -62,7 +62,7 @@ describe("roles", () => {
   });
 });
 
-describe("iam's copy of residencies", () => {
+describe("the iam service's local copy of residencies", () => {
   const residencyCopy = (residencyId: string, version: number): ResidencyCopy => ({
     residencyId,
     version,

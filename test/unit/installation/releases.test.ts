@@ -24,19 +24,19 @@ describe("bindings of a service", () => {
     release(time, { consumes: [`at.${time}`], isRunning: false }),
   );
 
-  it("uses only the running releases' bindings while any release runs", () => {
+  it("while the service is running, only the bindings of its running releases apply", () => {
     const running = release(101, { consumes: ["new"] });
     expect(mergeReleases([...stopped, running], 10)).toMatchObject([
       { consumes: ["new"] },
     ]);
   });
 
-  it("uses the most recent releases' bindings while the service is down", () => {
+  it("while the service is down, the bindings of its most recent releases apply", () => {
     expect(mergeReleases(stopped, 10)).toMatchObject([{ consumes: ["at.95", "at.100"] }]);
   });
 });
 
-describe("time from which a service handles an event", () => {
+describe("the date since which a service has handled an event type", () => {
   const handling = release(9, { consumes: ["a"], handles: ["a"] });
   it.each<[string, Partial<Release>, number]>([
     ["since a node with the new contract has bound it", { consumes: ["a"] }, 1],
@@ -47,7 +47,7 @@ describe("time from which a service handles an event", () => {
       9,
     ],
     ["since its handler, if a wildcard has brought it", { consumes: ["#"] }, 9],
-  ])("the event counts as handled %s", (_, earlierRelease, since) => {
+  ])("the event type counts as handled %s", (_, earlierRelease, since) => {
     expect(findHandledPatterns([release(1, earlierRelease), handling], "mail")).toEqual(
       new Map([["a", new Date(since)]]),
     );

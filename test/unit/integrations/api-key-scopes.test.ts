@@ -27,7 +27,7 @@ it.each([
   expect(findScopes(request)).toEqual(scopes);
 });
 
-it("only personal routes reject an API key that has the scope matching their path", () => {
+it("an API key with the scope for a path can call all its routes, except a fixed list of routes that act for a person", () => {
   const excludedRoutes = routes.filter((route) => {
     const pathScope = getWidestScope(route.method, route.path);
     return (

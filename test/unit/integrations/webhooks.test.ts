@@ -28,7 +28,7 @@ const delivery: DeliveryDoc = {
 };
 
 describe("webhook messages", () => {
-  it("the standard's library verifies the signature, and rejects a changed body, id or secret", () => {
+  it("the Standard Webhooks library accepts the signature, and rejects it if the body, id or secret is changed", () => {
     const { headers, body } = buildSignedMessage(delivery, { secret }, new Date());
     const webhook = new Webhook(secret);
     expect(webhook.verify(body, headers)).toEqual({
@@ -87,7 +87,7 @@ describe("webhook messages", () => {
   });
 });
 
-describe("an endpoint whose delivery has failed for a day", () => {
+describe("disabling an endpoint after a delivery has failed for a day", () => {
   const since = delivery.createdAt;
   it.each([
     ["is disabled if it has never taken any", null, true],

@@ -14,7 +14,7 @@ const takeTurns = (lanes: LaneScheduler, count: number): string[] =>
     return lane;
   });
 
-describe("job lanes", () => {
+describe("scheduling of job lanes (weighted queues)", () => {
   it("distributes turns by weight, and serves every lane in each round", () => {
     const lanes = new LaneScheduler({ a: 4, b: 2, c: 1 });
     for (const lane of lanes.names) lanes.markMayHaveJobs(lane);
@@ -36,7 +36,7 @@ describe("job lanes", () => {
     expect([lanes.take(), lanes.hasEligibleLane]).toEqual([undefined, false]);
   });
 
-  it("announced jobs get one turn each, without an extra search for more", () => {
+  it("a lane gets one turn for each job that is added to it, and no extra turn to search for more", () => {
     const lanes = new LaneScheduler({ a: 1, b: 1 });
     lanes.announceJob("a");
     lanes.announceJob("a");
@@ -50,7 +50,7 @@ describe("job lanes", () => {
     ]);
   });
 
-  it("a lane stays open after a search finds a job, and a job announced during a search is not lost", () => {
+  it("a lane is searched again after a search finds a job, or if a job was added during the search", () => {
     const lanes = new LaneScheduler({ a: 1 });
     for (const lane of lanes.names) lanes.markMayHaveJobs(lane);
     lanes.take();

@@ -21,7 +21,7 @@ function createNextDue(read: () => Promise<Date | undefined>) {
   return { next, state, poll };
 }
 
-it("concurrent polls share one read, and don't read again before the job is due", async () => {
+it("concurrent polls share one database read, and don't read again before the next job is due", async () => {
   const { state, poll } = createNextDue(async () => at(5_000));
   expect(await Promise.all([poll(0), poll(0), poll(0)])).toEqual([false, false, false]);
   expect(await poll(4_000)).toBe(false);
@@ -40,7 +40,7 @@ it("finds a job created by another node once the cache has expired", async () =>
   ]);
 });
 
-it("knows a job created by this node immediately, even if a running read misses it", async () => {
+it("a job created by this node is known immediately, even if a database read in progress misses it", async () => {
   const answers = [deferred<Date | undefined>()];
   const { next, poll } = createNextDue(async () => answers.pop()?.promise ?? at(2_000));
   const [first] = answers;
@@ -54,7 +54,7 @@ it("knows a job created by this node immediately, even if a running read misses 
   ]);
 });
 
-it("stops reading again after the expected job turns out to be gone", async () => {
+it("does not keep querying the database after an expected job turns out to be gone", async () => {
   const { next, state, poll } = createNextDue(async () => undefined);
   await poll(0);
   next.noteDueTime(at(500));

@@ -14,7 +14,7 @@ function createSharedSearch() {
   return { run, search: shareSearch(run, () => new Date()) };
 }
 
-it("one search serves all jobs that were already due, however long it takes", async () => {
+it("all jobs that are already due share one search for pending events, however long it takes", async () => {
   const { run, search } = createSharedSearch();
   const results = Array.fromAsync({ length: 100 }, (_, dueAt) => search(new Date(dueAt)));
   await jest.advanceTimersByTimeAsync(2_000);
@@ -22,7 +22,7 @@ it("one search serves all jobs that were already due, however long it takes", as
   expect(run).toHaveBeenCalledTimes(1);
 });
 
-it("a job never gets a result from before it was due, and searches pause in between", async () => {
+it("a job never gets the result of a search that started before the job was due", async () => {
   const { run, search } = createSharedSearch();
   const freshnessChecks = [];
   for (let second = 0; second < 24; second++) {

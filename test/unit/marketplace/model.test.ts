@@ -43,7 +43,7 @@ import {
 const nick = someone("nick", ["oak"]);
 
 describe("marketplace providers", () => {
-  it("a verified provider works in the buildings whose managers have admitted them", () => {
+  it("a verified provider can work only in buildings whose managers have admitted the provider", () => {
     expect(listWorkingBuildings(verified)).toEqual(["lime"]);
     const inTwoBuildings = admit(verified, "oak", nick, start);
     expect(listWorkingBuildings(inTwoBuildings)).toEqual(["lime", "oak"]);
@@ -56,7 +56,7 @@ describe("marketplace providers", () => {
     expect(listWorkingBuildings({ ...inTwoBuildings, status: "suspended" })).toEqual([]);
   });
 
-  it("a manager suspends a provider only in their own buildings, and can't verify their own provider profile", () => {
+  it("a manager can suspend a provider only in the manager's buildings, and can't verify the manager's own provider profile", () => {
     const inTwoBuildings = admit(verified, "oak", nick, start);
     expect(listWorkingBuildings(suspend(inTwoBuildings, mara, "No.", start))).toEqual([
       "oak",
@@ -124,7 +124,7 @@ describe("marketplace jobs", () => {
   const pending = newJob("job", quote, offer, span, start);
   const booked = bookPaidJob(pending, "payment", start);
 
-  it("a payment can still book a job up to five minutes after its start", () => {
+  it("a payment still books a job if it arrives up to five minutes after the job's start time", () => {
     const isTooLate = (ms: number) =>
       isTooLateToBook(pending, new Date(span.from.getTime() + ms));
     expect([0, 300_000, 300_001].map(isTooLate)).toEqual([false, false, true]);
@@ -159,7 +159,7 @@ describe("marketplace jobs", () => {
     expect(computeRefund(pending, "provider", start).refundAmount).toBe(0);
   });
 
-  it("a booked job is moved once both sides propose the same time, until the work has begun", () => {
+  it("a booked job is rescheduled when both sides propose the same time, unless the work has begun", () => {
     const [customer, firm] = [someone("olga"), someone("pat")];
     const shiftedSpan = (hours: number) => ({
       from: new Date(span.from.getTime() + hours * HOUR),

@@ -132,7 +132,7 @@ describe("failure of a batch", () => {
 });
 
 describe("probing during an outage", () => {
-  it("retries one message for about a minute, then moves it to the back and fetches another", async () => {
+  it("retries one message for about a minute, then moves it to the back of the queue and tries another", async () => {
     jest.useFakeTimers();
     try {
       const [moved, fetched] = [[], []];
@@ -179,7 +179,9 @@ describe("errors thrown by a handler", () => {
     serverError(121),
     serverError(50),
     serverError(5_999_123),
-  ])("uses up an attempt: %s", (error) => expect(countsAsAttempt(error)).toBe(true));
+  ])("the error counts as a failed attempt: %s", (error) =>
+    expect(countsAsAttempt(error)).toBe(true),
+  );
 
   it.each([
     new UnavailableError("iam is away"),
@@ -195,7 +197,7 @@ describe("errors thrown by a handler", () => {
     serverError(462),
     new MongoServerError({ code: 473, errorLabels: ["SystemOverloadedError"] }),
     serverError(10_107),
-  ])("makes the event wait without using up an attempt: %s", (error) =>
+  ])("the event is retried later without counting a failed attempt: %s", (error) =>
     expect(countsAsAttempt(error)).toBe(false),
   );
 });

@@ -46,7 +46,7 @@ describe("a delivery attempt", () => {
     await withSendTimeout(5_000, Promise.resolve());
   });
 
-  it("waiting for the end of quiet hours costs no attempt, however old the message is", () => {
+  it("waiting for the end of quiet hours does not count as an attempt, however old the message is", () => {
     const until = new Date(now.getTime() + 3_600_000);
     const since = new Date(now.getTime() - 2 * MAX_AGE_MS);
     expect(computeRetry(3, new QuietHoursError(until), since, now)).toEqual({
@@ -146,7 +146,7 @@ describe("delivery retries", () => {
     ).toBeNull();
   });
 
-  it("does not retry a permanent failure, and throttling costs no attempt", () => {
+  it("does not retry a permanent failure, and does not count a throttled send as an attempt", () => {
     expect(computeRetry(1, new RefusedError("no"), now, now)).toBeNull();
     expect(computeRetry(1, new AddressDeadError("gone"), now, now)).toBeNull();
     expect(computeRetry(1, new ThrottledError(7_000), now, now)).toEqual({

@@ -40,7 +40,7 @@ describe("managers of a building", () => {
     version: 1,
   });
 
-  it("includes the initial manager until their role is revoked, and everyone who holds the role", () => {
+  it("the managers are everyone with the manager role, plus the initial manager unless that role was revoked", () => {
     expect(listManagerIds(building, [])).toEqual(["named"]);
     expect(listManagerIds(building, [role("named", true), role("other", true)])).toEqual([
       "named",
@@ -111,7 +111,7 @@ describe("copy of a person's data", () => {
     });
   });
 
-  it("changing a dead address reactivates its channel, but changing another field does not", () => {
+  it("changing an undeliverable address reactivates its channel, but changing another field does not", () => {
     const dead = {
       email: { reason: "ADDRESS_DEAD", at: now },
       sms: { reason: "ADDRESS_DEAD", at: now },

@@ -157,7 +157,7 @@ describe("planning notifications", () => {
     ).toEqual(new Date("2030-03-02T06:00:00Z"));
   });
 
-  it("urgent, emergency, bulk and normal notifications use separate lanes", () => {
+  it("urgent, emergency, bulk and normal notifications use separate job lanes (queues)", () => {
     expect([chooseLane("verify_email", false), chooseLane("emergency", true)]).toEqual([
       "urgent",
       "emergency",
@@ -168,7 +168,7 @@ describe("planning notifications", () => {
     ]).toEqual(["bulk", "normal"]);
   });
 
-  it("the displayed preferences cover every optional topic and match the effective ones", () => {
+  it("the preferences shown to a user cover every optional topic and match those used for sending", () => {
     const userPreferences = preferences({ types: { posts: { push: true } } });
     const choices = resolveChoices(userPreferences);
     expect(Object.keys(choices).sort()).toEqual([...OPTIONAL_TOPICS].sort());

@@ -23,7 +23,7 @@ describe("quiet hours", () => {
       expect(quietUntil(now, "22:00", "07:00", "Europe/Berlin")).toBe(expected),
   );
 
-  it("handles quiet hours within one day, and does not delay if they are empty or not set", () => {
+  it("supports quiet hours that don't cross midnight, and does not delay if quiet hours are empty or not set", () => {
     expect(quietUntil("2030-01-10T12:30:00Z", "13:00", "15:00", "Europe/Berlin")).toBe(
       "2030-01-10T14:00:00.000Z",
     );

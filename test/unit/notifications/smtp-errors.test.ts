@@ -46,7 +46,7 @@ describe("SMTP rejections", () => {
   );
 
   it.each(["552 5.2.2 Quota exceeded", "550 Mailbox is full"])(
-    "fails only this message after: %s",
+    "fails only the current message, without disabling the address or channel, after: %s",
     (response) => expect(getErrorCode(classify("RCPT TO", response))).toBe("REFUSED"),
   );
 
@@ -72,7 +72,7 @@ describe("SMTP login", () => {
     "smtp://we:s%23cret@mail.example.com?requireTLS=false&ignoreTLS=true",
     "smtp://we:s%23cret@127.0.0.1.example.com",
     "smtp://we:s%23cret@localhost?service=gmail",
-  ])("requires TLS for a login on another machine: %s", (url) => {
+  ])("requires TLS when logging in to a remote SMTP server: %s", (url) => {
     const { searchParams, password } = new URL(requireTlsForLogin(url));
     expect([searchParams.getAll("requireTLS"), password]).toEqual([["true"], "s%23cret"]);
   });

@@ -166,7 +166,7 @@ describe("notification templates", () => {
     ).toContain("1. Juli 2030, 23:00 – 23:45");
   });
 
-  it("a reader in another time zone also sees their own time, and deadlines in their zone", () => {
+  it("a reader in another time zone sees a booking in both zones, and deadlines in the reader's zone", () => {
     const renderInZone = (
       template: "booking_to_approve" | "ticket_overdue",
       zone: string,

@@ -36,7 +36,7 @@ describe("throttling of a bulk replay", () => {
     });
   });
 
-  it("pauses when a canary message fails, and sends another one once the failure is excused", () => {
+  it("pauses when a canary message fails, and sends another canary once the operator accepts the failure", () => {
     expect(decide({ canary: 3 }, outcomes(1, 0, 2)).kind).toBe("pause");
     expect(decide({ canary: 3, forgiven: 1 }, outcomes(1, 0, 2))).toEqual({
       kind: "go",

@@ -77,7 +77,7 @@ describe("arrays in requests and events", () => {
     }
   });
 
-  it("arrays with unique items allow at most 1,000, because reporting duplicates takes quadratic time", () => {
+  it("an array with uniqueItems allows at most 1,000 items, because reporting duplicates takes quadratic time", () => {
     const unbounded = lists.filter(
       ({ isUnique, maxItems = Infinity }) => isUnique && maxItems > 1_000,
     );

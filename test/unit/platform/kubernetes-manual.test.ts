@@ -31,7 +31,7 @@ const [INSTALL, RENEW, UPGRADE, RESTORE] = [
 ];
 
 it.each([INSTALL, RENEW, UPGRADE, RESTORE])(
-  "the block with `%s` succeeds only if its job completes and all deployments are ready",
+  "the manual's shell snippet with `%s` succeeds only if its Kubernetes job completes and all deployments are ready",
   (part) => {
     const { status, calls } = runBlock(part);
     expect([status, calls.at(-1)]).toEqual([0, "rollout status deployment"]);
@@ -48,7 +48,7 @@ it.each([
   ["create job backup-now", "backup-now", "create job"],
   [RESTORE, "restore", "create job"],
 ])(
-  "the block with `%s` deletes an earlier job of the same name first",
+  "the manual's shell snippet with `%s` first deletes an earlier Kubernetes job of the same name",
   (part, job, createCommand) => {
     expect(runBlock(part).calls.join("\n")).toMatch(
       new RegExp(`^delete job ${job} --ignore-not-found$.+^${createCommand}`, "ms"),
@@ -56,7 +56,7 @@ it.each([
   },
 );
 
-it("a restore starts only after the nodes have stopped, and they restart only after it succeeds", () => {
+it("the manual's restore snippet stops the nodes first, and restarts them only if the restore succeeds", () => {
   expect(runBlock(RESTORE).calls.join("\n")).toMatch(
     /replicas=0.+wait --for=delete pod.+create job restore.+condition=complete job\/restore.+paused-replicas-.+replicas=2/s,
   );

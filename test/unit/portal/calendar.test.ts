@@ -65,12 +65,12 @@ it.each([
     ],
   ],
   ["none", []],
-])('rates a day as "%s" with the slots %j', (occupancy, slotRows) => {
+])('shows a day\'s availability as "%s" if its slots are %j', (occupancy, slotRows) => {
   const slots = slotRows.map(([reason, free]) => ({ reason, free }));
   expect(computeOccupancy({ slots }, { capacity: 2 })).toBe(occupancy);
 });
 
-describe("possible ends of a booking", () => {
+describe("selectable end times of a booking", () => {
   const day = (date, ...slots) => ({
     date,
     slots: slots.map(([from, to, reason = null]) => ({ from, to, reason })),
@@ -83,7 +83,7 @@ describe("possible ends of a booking", () => {
       ({ from }) => from === ownBookingStart,
     ).map(({ to }) => to);
 
-  it("a booking can pass midnight, and ends at a gap, a buffer, the user's own booking or the maximum length", () => {
+  it("end times can pass midnight, but not a gap, a buffer, the user's own booking or the maximum length", () => {
     const days = [
       day("2026-12-31", ["a", "b"], ["c", "d"], ["d", "e"]),
       day("2027-01-01", ["e", "f", "taken"], ["f", "g"], ["g", "h", "buffer"]),

@@ -19,6 +19,6 @@ it.each([
   ["D", undefined],
   ["", undefined],
   ["IBAN DE89", undefined],
-])("the IBAN '%s' suggests %j", (iban, guess) =>
+])("guesses the country and currency of the IBAN '%s' as %j", (iban, guess) =>
   expect(guessFromIban(iban)).toEqual(guess),
 );

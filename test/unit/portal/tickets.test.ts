@@ -38,7 +38,7 @@ const change = (minute: number, reason: string | null, fields: object) => ({
   changes: Object.entries(fields).map(([field, to]) => ({ field, from: null, to })),
 });
 
-it("attaches a photo to its uploader's nearest message, or shows it as a separate entry", () => {
+it("shows a photo with its uploader's comment that is closest in time, or else as a separate timeline entry", () => {
   const comments = [
     { id: "c", ticketId: "t", createdAt: at(10), authorId: "ann", body: "Look." },
   ];

@@ -30,7 +30,7 @@ const OPTIONS = parseArguments(["--rounds", "3"], ["B1"]);
 const knownIds = ["B1", "B2"];
 
 describe("benchmark arguments", () => {
-  it("accepts a benchmark's former id, and a commit to compare against", () => {
+  it("accepts a benchmark's old name as an alias, and a commit to compare against", () => {
     const options = parseArguments(["b5", "--against", "HEAD~1"], ["tracing"], {
       B5: "tracing",
     });
@@ -223,7 +223,7 @@ describe("benchmark report", () => {
     for (const part of ["≥ 20", "missed"]) expect(text).not.toContain(part);
   });
 
-  it("a partial run replaces only its own results, and the others keep their original commit", async () => {
+  it("running only some benchmarks replaces their saved results, and keeps the other results with their original commit", async () => {
     const first = await createReport();
     const [b1] = first.results as [BenchResult];
     const order = ["B1", "B2", "B10"];
@@ -280,7 +280,7 @@ describe("benchmark report", () => {
     );
   });
 
-  it("only the terminal shows the breakdown, largest part first, counting a missing part as 0", async () => {
+  it("the breakdown of a measurement appears in the terminal, largest part first, but not on the Markdown page", async () => {
     const rounds = [{ a: { rate: 1, find: 2 } }, { a: { rate: 1, find: 2, insert: 8 } }];
     const results = [summarizeRounds(createBench([]), rounds, [])];
     expect(results.map(formatAsText).join()).toContain(

@@ -138,7 +138,7 @@ describe("invariant checker of the fault suite", () => {
     ]);
   });
 
-  it("reports a duplicate effect, but accepts several distinct parts of one effect", () => {
+  it("reports a duplicated effect of an event, but accepts an effect that consists of several distinct parts", () => {
     expect(
       findViolations(({ alpha }) =>
         alpha.effects.push({ eventId: "e1", part: "", buildingId: null }),
@@ -151,7 +151,7 @@ describe("invariant checker of the fault suite", () => {
     ).toEqual([]);
   });
 
-  it("reports an event that a counter includes twice or not at all", () => {
+  it("reports an event that a counting consumer has counted twice or not at all", () => {
     const checkWithCount = (count: number) =>
       findViolations(({ alpha }) => {
         alpha.effects = toCountedEffects(
@@ -214,7 +214,7 @@ describe("invariant checker of the fault suite", () => {
     ).toEqual(["I4 broken - e2"]);
   });
 
-  it("includes the findings about resume tokens", () => {
+  it("includes violations found by the resume token check", () => {
     const finding = {
       kind: "broken",
       invariant: "I5",
@@ -256,7 +256,7 @@ describe("invariant checker of the fault suite", () => {
     ).toEqual(["I7 broken alpha e1"]);
   });
 
-  it("reports dead letters with a missing audit entry, a wrong building, a duplicate or an unfinished replay", () => {
+  it("reports a dead letter that is duplicated, lacks an audit entry, has the wrong building or has an unfinished replay", () => {
     const checkWithDeadLetters = (...deadLetters: DeadLetterFacts[]) =>
       findViolations(({ alpha, rows, writes, wire }) => {
         rows.push(row("e3"));
@@ -317,7 +317,7 @@ describe("invariant checker of the fault suite", () => {
     );
   });
 
-  it("the formatted verdict warns if the system was still busy during the read", () => {
+  it("the formatted verdict warns if the system was still busy while its state was read", () => {
     const verdict = { ...checkSnapshot(healthySnapshot()), moving: "queues: alpha.q 3" };
     expect(formatVerdict(verdict)).toBe(
       "lost 0, doubled 0, phantom 0, pending 0\n  read while it still moved: queues: alpha.q 3",

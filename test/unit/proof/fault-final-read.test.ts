@@ -8,7 +8,7 @@ const unpublished = { ...idle, rows: [{ published: false }] };
 const returnInSequence = (answers) => async () => answers.shift();
 const constantRowCount = async () => 7;
 
-describe("final read of a fault run", () => {
+describe("reading the system's final state after a fault scenario", () => {
   it("reads again if work appeared after the system became idle", async () => {
     const result = await readWhenQuiet(
       async () => true,
@@ -28,7 +28,7 @@ describe("final read of a fault run", () => {
     expect(result.work).toBe(idle);
   });
 
-  it("reports a job that stays due, and that the system is not idle", async () => {
+  it("reports the system as not idle if a due job is never run", async () => {
     const result = await readWhenQuiet(
       returnInSequence([true, false]),
       returnInSequence([withDueJob, withDueJob, idle]),
@@ -37,7 +37,7 @@ describe("final read of a fault run", () => {
     expect(result).toEqual({ isQuiet: false, work: withDueJob });
   });
 
-  it("reports work that three reads in a row find", async () => {
+  it("reports pending work if three consecutive reads find it", async () => {
     const result = await readWhenQuiet(
       async () => true,
       returnInSequence([withDueJob, withDueJob, withDueJob, idle]),

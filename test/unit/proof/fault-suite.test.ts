@@ -159,7 +159,7 @@ describe("saved results of the fault suite", () => {
     expect(log).toContain("79d39ae5");
   });
 
-  it("a full run at another commit replaces its own table and leaves the others", () => {
+  it("a full run of the mutants replaces the saved mutant results, and keeps the other saved results", () => {
     const report = mergeAtCommit("two", true);
     expect(report).toEqual({
       ...savedReport,
@@ -168,7 +168,7 @@ describe("saved results of the fault suite", () => {
     expect(renderPage(report)).toContain("| 1 of 1 were caught | two |");
   });
 
-  it("a partial run replaces only its own rows, and records their commit", () => {
+  it("a partial run replaces only the results that it produced, and records its commit for them", () => {
     expect(mergeAtCommit("two", false).mutants.map(({ commit }) => commit)).toEqual([
       "two",
       "one",
@@ -179,7 +179,7 @@ describe("saved results of the fault suite", () => {
     ]);
   });
 
-  it("a limit is rounded like its measured value", () =>
+  it("the report rounds a limit in the same way as the measured value", () =>
     expect(
       formatMeasurement({
         what: "p99",

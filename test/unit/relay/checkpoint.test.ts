@@ -6,7 +6,7 @@ import { PublishPipeline } from "../../../mixins/relay/publish-pipeline.ts";
 import { Watermark, type WatermarkEntry } from "../../../mixins/relay/watermark.ts";
 
 describe("Watermark", () => {
-  it("the token is the last event before the first unconfirmed one, for any order of confirms", () => {
+  it("the checkpoint is the resume token of the last event before the first unconfirmed one, for any order of confirms", () => {
     fc.assert(
       fc.property(
         fc.array(fc.boolean(), { maxLength: 4_000 }),
@@ -35,7 +35,7 @@ describe("Watermark", () => {
     );
   });
 
-  it("does not retain the confirmed entries behind an unconfirmed event", () => {
+  it("does not keep confirmed entries in memory while an earlier event is unconfirmed", () => {
     const watermark = new Watermark<number>();
     const open = watermark.add(0);
     for (let n = 1; n <= 10_000; n++) watermark.done(watermark.add(n));
@@ -80,7 +80,7 @@ describe("rows deferred to the sweep (the periodic search for unpublished rows)"
     expect(pipeline.safeToken(2)).toBe(2);
   });
 
-  it("many deferred rows are tracked as a single gap", () => {
+  it("many deferred rows are tracked as a single entry", () => {
     const pipeline = new PublishPipeline<number>();
     for (let n = 0; n < 1_000; n++) {
       pipeline.deferToSweep();

@@ -18,20 +18,20 @@ describe("duration of the relay's next lease", () => {
     return length.ms;
   };
 
-  it("doubles each time a lease expires, up to 30 s", () => {
+  it("the duration doubles each time a lease expires, up to 30 s", () => {
     expect(lengthAfter([5_000, true])).toBe(10_000);
     expect(lengthAfter([5_000, true], [10_000, true])).toBe(20_000);
     expect(lengthAfter(...Array(9).fill([5_000, true]))).toBe(30_000);
   });
 
-  it("stays the same after a term that ends normally, and resets after a long term", () => {
+  it("the duration stays the same after a lease ends normally, and resets after a lease was held for a long time", () => {
     expect(lengthAfter([5_000, false])).toBe(5_000);
     expect(lengthAfter([5_000, true], [9_000, false])).toBe(10_000);
     expect(lengthAfter([5_000, true], [60_000, false])).toBe(5_000);
     expect(lengthAfter([5_000, true], [10_000, true], [60_000, true])).toBe(10_000);
   });
 
-  it("never drops below the configured duration", () => {
+  it("the duration never drops below the configured value", () => {
     const length = new LeaseLength(60_000);
     length.onTermEnd(1, true);
     expect(length.ms).toBe(60_000);
@@ -52,7 +52,7 @@ describe("local validity of a lease of 1 s", () => {
     expect([lease.isValid(1_599), lease.isValid(1_600)]).toEqual([true, false]);
   });
 
-  it("a late renewal does not revive an expired lease until it is acquired again", () => {
+  it("a late renewal response does not make an expired lease valid; the lease must be acquired again", () => {
     const lease = leaseWithRenewals([600, 1_000], [1_100, 1_110]);
     expect(lease.isValid(1_110)).toBe(false);
     lease.onAcquired(2, 1_200, 1_000);

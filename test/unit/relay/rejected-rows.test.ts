@@ -65,7 +65,7 @@ describe("outbox rows rejected by a full queue", () => {
   });
 
   it.each([1, 5, 300])(
-    "sends few surplus messages if the queue has room for %i",
+    "sends only a few more messages than fit when the queue has room for %i",
     (capacity) => {
       const { copies, left } = runSweep(capacity, 1_000);
       expect(copies - capacity).toBeLessThanOrEqual(Math.min(capacity, 64));
@@ -79,14 +79,14 @@ describe("outbox rows rejected by a full queue", () => {
 });
 
 describe("scheduling the retry of rejected rows", () => {
-  it("more rejections for the same routing key don't bring the retry forward", () => {
+  it("further rejections for the same routing key don't make the retry happen earlier", () => {
     const refusals = new RefusalBackoff();
     refusals.onSweepEnd([{ routingKey, waitMs: 8_000 }], 0);
     refusals.add(routingKey, 10);
     expect([refusals.isDue(7_999), refusals.isDue(8_000)]).toEqual([false, true]);
   });
 
-  it("a row rejected during a sweep causes one more sweep", () => {
+  it("a row rejected during a sweep (a search for unpublished rows) triggers one more sweep", () => {
     const refusals = new RefusalBackoff();
     refusals.onSweepStart();
     refusals.add(routingKey, 0);

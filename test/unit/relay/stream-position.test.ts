@@ -11,7 +11,7 @@ const error = (code: number) => new MongoServerError({ ok: 0, code, errmsg: "no"
 
 describe("change stream position", () => {
   it.each([10_334, 8, 43, 136, 11_600, 13_388, 9_999])(
-    "abandons the position after a second failure there with code %i",
+    "abandons the resume position after the stream fails there twice with code %i",
     (code) => {
       const position = new StreamPosition<string>();
       expect(position.onFailure(error(code), "a")).toBe("open again");

@@ -6,7 +6,7 @@ import {
 } from "../../../mixins/relay/sweep-barriers.ts";
 
 describe("SweepBarriers", () => {
-  it("a wait ends when the change stream has read its barrier", async () => {
+  it("waiting for a barrier (a marker write) ends when the change stream has read that barrier", async () => {
     const barriers = new SweepBarriers(() => 0);
     const waiting = barriers.wait("a");
     barriers.markRead("another");
@@ -14,7 +14,7 @@ describe("SweepBarriers", () => {
     await expect(waiting).resolves.toBeUndefined();
   });
 
-  it("a wait ends if the change stream has stalled", async () => {
+  it("waiting for a barrier also ends if the change stream has stalled", async () => {
     let stalledMs = 0;
     const barriers = new SweepBarriers(() => stalledMs);
     const waiting = barriers.wait("a");
@@ -22,7 +22,7 @@ describe("SweepBarriers", () => {
     await expect(waiting).resolves.toBeUndefined();
   });
 
-  it("rejectPending fails the current waits, and later barriers still work", async () => {
+  it("rejectPending() rejects the pending waits, and later barriers still work", async () => {
     const barriers = new SweepBarriers(() => 0);
     const waiting = barriers.wait("a");
     barriers.rejectPending("the change stream starts again");
@@ -32,7 +32,7 @@ describe("SweepBarriers", () => {
     await expect(next).resolves.toBeUndefined();
   });
 
-  it("after close, current and later waits fail immediately", async () => {
+  it("after close(), pending and later waits are rejected immediately", async () => {
     const barriers = new SweepBarriers(() => 0);
     const waiting = barriers.wait("a");
     barriers.close("the term ended");

@@ -31,7 +31,7 @@ describe("computeFinishedUpTo", () => {
 });
 
 describe("CommitHorizon", () => {
-  it("trails the cluster time by the maximum transaction duration", () => {
+  it("the horizon lags behind the cluster time by the maximum transaction duration", () => {
     const horizon = new CommitHorizon();
     expect(horizon.advance(0, 100n)).toBeUndefined();
     expect(horizon.advance(LONGEST_TRANSACTION_MS - 1, 200n)).toBeUndefined();
@@ -47,7 +47,7 @@ describe("CommitHorizon", () => {
   });
 });
 
-describe("start position of a sweep", () => {
+describe("start position of a sweep (a search for unpublished rows)", () => {
   const createRange = () => new SweepRange(new CommitHorizon(), () => 0, true);
 
   it("a sweep continues where the last one stopped, unless a full rescan is requested", () => {

@@ -30,8 +30,8 @@ async function runHealthCommand(): Promise<string> {
   }
 }
 
-describe("REPL health command", () => {
-  it("prints the other checks while one hangs, and the last known value of that check", async () => {
+describe("the REPL command `health`", () => {
+  it("if one check hangs, prints its last known value and the current results of the other checks", async () => {
     expect(await runHealthCommand()).toMatch(/queues +ok +3 messages/);
     mock.timers.enable({ apis: ["setTimeout", "Date"], now: Date.now() });
     try {

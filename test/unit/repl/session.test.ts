@@ -6,7 +6,7 @@ import type { Actor } from "#shared/actor";
 import { createAsk, makeReadOnly } from "../../../repl/command.ts";
 import { stopOnce } from "../../../repl/open.ts";
 
-it("concurrent stop calls, as from `quit` at the end of the input, stop the broker only once", async () => {
+it("concurrent calls to stop the REPL (`quit` plus the end of the input) stop the broker only once", async () => {
   let stops = 0;
   const broker = { stop: async () => void stops++ } as unknown as ServiceBroker;
   stopOnce(broker);

@@ -182,7 +182,7 @@ describe("importing a resident list", () => {
     expect(units.added).toMatchObject([{ floor: 1 }]);
   });
 
-  it("among units with equivalent names, picks the exact spelling or reports the ambiguity", () => {
+  it("if several units have equivalent names, picks the one with the exact spelling or reports the ambiguity", () => {
     const units = [unit("1", "Straße 1"), unit("2", "Gasse 2"), unit("3", "GASSE 2")];
     const resolveUnit = (name: string) => {
       const { people, faults } = plan(
@@ -370,7 +370,7 @@ describe("sale of a unit in an imported list", () => {
     ["", null, 1],
     [sam.phone, sam.phone, 2],
   ])(
-    "the buyer gets only her own row's details, with a warning for each that was the seller's: %j",
+    "the buyer gets only the contact details in the buyer's row, with a warning if they equal the seller's: %j",
     (cell, phone, count) => {
       const { people, warnings } = sell({ phone: cell });
       expect(people.changed).toMatchObject([
@@ -403,7 +403,7 @@ describe("sale of a unit in an imported list", () => {
   it.each([
     ["the tenant buys", { name: "Bea", relation: "tenant" }],
     ["the buyer is typed over one of two sellers", { name: "Sue", relation: "owner" }],
-  ])("warns of the omitted owner if %s", (_, otherPerson) => {
+  ])("warns that the current owner is missing from the list if %s", (_, otherPerson) => {
     const existing = buildingWith(
       contact("1", sam),
       contact("1", { email: bea.email, ...otherPerson }),
@@ -414,7 +414,7 @@ describe("sale of a unit in an imported list", () => {
     });
   });
 
-  it("a buyer keeps her own phone number, and a name correction keeps the person's contact details", () => {
+  it("a buyer's own phone number is kept, and correcting a name does not clear the contact details", () => {
     const row = { ...bea, email: sam.email };
     const sold = plan([{ ...row, phone: "+4930901821" }], listed, true, {
       isSamePerson: false,

@@ -37,7 +37,7 @@ describe("shares with decimal places", () => {
     ]);
   });
 
-  it("asks for shareFactor if the existing shares may have a different scale", () => {
+  it("asks for the option shareFactor if the existing shares may use a different scale", () => {
     expect(() => plan(twoUnits.slice(0, 1), integerShares)).toThrow(
       /shareFactor=100 if they fit/,
     );
@@ -100,7 +100,7 @@ describe("a row for a resident who has an account", () => {
       joined: [ann],
     });
 
-  it("the row updates their residency", () => {
+  it("the row updates the resident's existing residency", () => {
     expect(planRow({ relation: "owner", to: "2026-06-30" }).stays).toEqual([
       { residencyId: "r", changes: { relation: "owner" } },
     ]);

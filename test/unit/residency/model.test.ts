@@ -49,7 +49,7 @@ describe("residency state machine", () => {
     }
   });
 
-  it("a residency holds its unique user-and-unit key until it is ended, revoked or rejected", () => {
+  it("a residency blocks a second one for the same user and unit until it is ended, revoked or rejected", () => {
     const by = { actorId: "manager" };
     expect(claim().live).toBe(buildActiveResidencyKey("user", "unit"));
     const verified = changeStatus(claim(), "verified", { ...by, method: "code" }, now);
@@ -98,7 +98,7 @@ describe("verification codes", () => {
     expect(checkResult(code({ uses: 2 }))).toBe("CODE_USED_UP");
   });
 
-  it("a code has ten unambiguous characters, and is recognised in any case and with lookalike characters", () => {
+  it("a code has ten unambiguous characters, and is accepted in any letter case and with lookalike characters", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 10, maxLength: 16 }), (bytes) => {
         const generatedCode = encodeCode(bytes);

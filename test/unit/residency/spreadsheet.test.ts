@@ -42,7 +42,7 @@ describe("reading a resident list from CSV", () => {
     ["3\nPenthouse\n\nТОВ Липа", ["3", "Penthouse"]],
     ["\nLaden links\nCarport 1", ["Laden links", "Carport 1"]],
     ["Bäckerei Korn GmbH;Carl", ["Bäckerei Korn GmbH"]],
-  ])("distinguishes a footer from the last flats: %j", async (end, units) => {
+  ])("distinguishes footer lines from the last rows of flats: %j", async (end, units) => {
     const rows = await readRows(`Wohnung;Name\n1;Ann\n2;Bob\n${end}`);
     expect(rows.map(({ row }) => row.unit)).toEqual(["1", "2", ...units]);
   });
@@ -193,7 +193,7 @@ describe("subheadings in the unit column", () => {
     expect((await read(lines)).rows).toHaveLength(lines.split(" | ").length),
   );
 
-  it("reports skipped subheadings, and rejects the same flat name under another subheading", async () => {
+  it("reports skipped subheadings, and rejects a flat name that is repeated under another subheading", async () => {
     const { rows, leftOut } = await read("Haus A | 1;Ann | 1;Al | Haus B | 1;Bob");
     expect(leftOut.map(({ path }) => path)).toEqual(["line 2", "line 5"]);
     expect(rows.map(({ faults }) => faults?.unit?.message)).toEqual([

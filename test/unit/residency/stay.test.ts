@@ -8,7 +8,7 @@ import {
   startOfDay,
 } from "../../../services/residency/residencies/stay.ts";
 
-describe("a stay", () => {
+describe("start and end dates of a residency", () => {
   it("days begin and end at the building's midnight, even on days of 23 and 25 hours", () => {
     expect(startOfDay("2026-03-29", "Europe/Berlin").toISOString()).toBe(
       "2026-03-28T23:00:00.000Z",
@@ -25,7 +25,7 @@ describe("a stay", () => {
     );
   });
 
-  it("a stay runs from the start of its first day to the end of its last day", () => {
+  it("a residency runs from the start of its first day to the end of its last day", () => {
     const stay = { from: "2026-04-01", to: "2026-04-30" };
     const stateAt = (time: string) => [
       hasBegun(stay, "Europe/Kyiv", new Date(time)),
@@ -37,7 +37,7 @@ describe("a stay", () => {
     expect(stateAt("2026-04-30T21:00:00Z")).toEqual([true, true]);
   });
 
-  it("rejects a stay that ends before it begins or has already ended", () => {
+  it("rejects a residency that ends before it begins or has already ended", () => {
     const now = new Date("2026-04-10T12:00:00Z");
     const getErrorCode = (from: string | null, to: string | null) => {
       try {

@@ -6,7 +6,7 @@ import { listTestFiles } from "../../../scripts/testing/suites.ts";
 const allTestFiles = listTestFiles();
 const AUTHORIZATION_TEST = "test/e2e/platform/authorization.test.ts";
 
-it("a changed domain selects the tests that import or call it, and its part of the authorization matrix", async () => {
+it("a change to a domain selects the tests that import or call the domain, and the domain's authorization tests", async () => {
   const { files, services } = await findAffectedTests(
     ["services/booking/model.ts"],
     allTestFiles,
@@ -49,7 +49,7 @@ it.each([
   ["test/support/fixtures/fee-house.ts", "test/e2e/billing/fee-notifications.test.ts"],
   ["README.md", "test/integration/library/readme.test.ts"],
   ["docs/developers/tour.md", "test/e2e/platform/doc-commands.test.ts"],
-])("a change to %s selects %s, but not the authorization matrix", async (file, test) => {
+])("a change to %s selects %s, but not the authorization tests", async (file, test) => {
   const { files } = await findAffectedTests([file], allTestFiles);
   expect(files).toContain(test);
   expect(files).not.toContain(AUTHORIZATION_TEST);

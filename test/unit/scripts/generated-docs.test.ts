@@ -92,7 +92,7 @@ describe("docs/developers/errors.md", () => {
     ).toEqual([]);
   });
 
-  it("the generator keeps written text, corrects statuses, drops removed codes and adds new ones", () => {
+  it("the generator keeps hand-written text, and updates the error codes and their statuses", () => {
     const page = "## Bikes\n\n| FLAT | 400 | no air | pump |\n| GONE | 404 | | |\n";
     const owner = "bikes";
     const rusty = {
@@ -249,7 +249,7 @@ describe("docs/contributors/retries.md", () => {
         .map((line) => line.slice(2, -2).split(" | ")),
     );
 
-  it("every retry loop's row states its delay, its end and who notices it", () => {
+  it("the table states each retry loop's delay, when it gives up, and who notices the failure", () => {
     expect(loops.length).toBeGreaterThan(25);
     for (const row of loops)
       expect([row.length, row.every((cell) => cell.trim() !== "")]).toEqual([4, true]);

@@ -52,7 +52,7 @@ it("a bundled module is attributed to the innermost package in its path", () => 
   expect(findBundledPackages(modules)).toEqual(["/a/node_modules/b/node_modules/@c/d"]);
 });
 
-it("a package without a licence file gets the standard text, or fails the build", () => {
+it("a package without a licence file gets its licence's standard text, and the build fails if there is none", () => {
   const folder = mkdtempSync(join(tmpdir(), "residents-licence-"));
   defer(() => rmSync(folder, { recursive: true }));
   function render(license: string): string {

@@ -29,7 +29,7 @@ it("the type checks for the next release include the types re-exported from comp
   );
 });
 
-it("the check reports injected breaking changes, but not additions", async () => {
+it("the compatibility check reports deliberately injected breaking changes, but not additions", async () => {
   const real = join(ROOT, "mixins");
   const modifiedLibrary = makeScratch();
   defer(() => rmSync(modifiedLibrary, { recursive: true }));

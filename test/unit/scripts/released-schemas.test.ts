@@ -67,7 +67,7 @@ it.each<[string, TSchema, TSchema, string[]]>([
     ["takes", "gives"],
   ],
 ])(
-  "reports whether input or output breaks for: %s",
+  "detects whether a schema change breaks requests, responses or neither: %s",
   (_, oldSchema, newSchema, expectedDirections) => {
     const brokenDirections = (["takes", "gives"] as const).filter(
       (direction) =>

@@ -55,7 +55,7 @@ const currentSurface = await loadCurrentSurface();
 const defer = deferPerTest();
 
 describe("compatibility of the current code", () => {
-  it("the first frozen release is among the compared releases", () => {
+  it("the comparison includes the oldest release whose interface was recorded", () => {
     expect(listReleases()).toContain("304b9017");
   });
 
@@ -326,14 +326,14 @@ describe("compatibility check for exported tables", () => {
   });
 });
 
-it("a change that is listed as harmless is not reported, but the others are", () => {
+it("a change on the list of accepted changes is not reported, but other changes are", () => {
   const harmless = { "npm a: it was removed": "It never worked." };
   expect(findSurfaceBreaks({ "npm a": {}, "npm b": {} }, {}, harmless)).toEqual([
     "npm b: it was removed",
   ]);
 });
 
-describe("freezing a release's interface", () => {
+describe("recording a release's public interface", () => {
   const domain = { "contract.ts": "export {};\n" };
   const makeParts = async () => ({ domain });
   async function freezeFirstRelease(surface: Surface): Promise<string> {

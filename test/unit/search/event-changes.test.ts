@@ -23,7 +23,7 @@ function listedAfter(eventType: string, pieces: string[], formerPieces: number) 
 }
 
 describe("search chunks of a document", () => {
-  it("unlists the surplus chunks when the text gets shorter", () => {
+  it("hides the leftover chunks from search when the text gets shorter", () => {
     expect(listedAfter("document.updated", ["a"], 3)).toEqual([true, false, false]);
     expect(listedAfter("document.updated", ["a", "b"], 1)).toEqual([true, true]);
   });
@@ -33,7 +33,7 @@ describe("search chunks of a document", () => {
     ["document.deleted", 0, 1_000_000],
     ["document.updated", 50_000, 0],
   ])(
-    "changes at most 100 chunks for %s with %d chunks now and %d before",
+    "updates at most 100 chunks for the event %s with %d chunks now and %d before",
     (type, now, before) => {
       expect(listedAfter(type, Array(now).fill(""), before)).toHaveLength(100);
     },

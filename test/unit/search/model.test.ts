@@ -94,7 +94,7 @@ describe("updating a search document", () => {
       });
   });
 
-  it("merging two index generations takes the newer text and the newer status", () => {
+  it("merging a document's versions from two indexes keeps the newer text and the newer status", () => {
     const [older, newer] = [
       applyAll(text(1, "one"), status(4, "hidden")),
       applyAll(text(3, "three")),
@@ -213,7 +213,7 @@ describe("search permissions", () => {
       expect(canFind(nobody, doc(audience), ["a"])).toBe(false);
   });
 
-  it("users always find their own tickets, but not their posts after leaving, and nobody finds hidden ones", () => {
+  it("a user who has left a building still finds their own tickets but not their posts, and nobody finds hidden content", () => {
     const ownDoc = (type: string) => ({ ...doc("staff", "a", "me"), type });
     expect([
       canFind(resident, ownDoc("ticket")),

@@ -72,7 +72,7 @@ describe("ranking", () => {
     },
   );
 
-  it("in scripts without spaces, a match needs more than half of the query", () => {
+  it("in languages written without spaces, a text must match more than half of the query", () => {
     const matches = (query: string, text: string) => {
       const terms = parseQueryWords(query).map((queryTerm) =>
         expandToCloseMatches(queryTerm, [], []),
@@ -84,7 +84,7 @@ describe("ranking", () => {
     expect(matches("lift cellar", "lift")).toBe(true);
   });
 
-  it("a ticket's own number ranks above a text that only mentions the number", () => {
+  it("searching for a ticket number ranks that ticket above a text that only mentions the number", () => {
     const about = { type: "ticket", refId: "t61", buildingId: "b", version: 1 } as const;
     const text = {
       ownerId: null,

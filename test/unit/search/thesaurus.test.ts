@@ -24,7 +24,7 @@ function matchesByMeaning(query: string, text: string, groups: string[][] = []):
 }
 
 describe("the thesaurus", () => {
-  it("every concept has words in all three languages, spelled as in the index", () => {
+  it("every synonym group has words in all three languages, in the normalised spelling of the index", () => {
     expect(CONCEPTS.length).toBeGreaterThan(250);
     for (const { words, phrases } of CONCEPTS) {
       const entries = [...words, ...phrases.flat()];
@@ -63,7 +63,7 @@ describe("the thesaurus", () => {
     expect(matchesByMeaning(query, text)).toBe(false),
   );
 
-  it("a building's own synonym also matches the built-in synonyms of its group, in both directions", () => {
+  it("a synonym that a building adds also matches the built-in synonyms of the same word, in both directions", () => {
     const groups = [
       ["Dungeon", "cellar"],
       ["B-12", "Пентхаус"],

@@ -39,7 +39,7 @@ it.each([
   [{ ...urls, contracts, ordered: ["mail"] }, "ordered must be of shipping"],
   [{ ...urls, tenantField: "status" }, "tenantField must be"],
 ])(
-  "backbone() rejects invalid options with an explanation (case %#)",
+  "the library's setup function backbone() rejects invalid options with an explanation (case %#)",
   (options, message) => {
     expect(() => backbone(options)).toThrow(message);
   },
@@ -73,7 +73,7 @@ it.each([
   },
 );
 
-it("rejects a mixin without the middleware, and a broker with the middleware twice", () => {
+it("rejects a service whose broker lacks the library's middleware, and a broker that has the middleware twice", () => {
   expect(() =>
     createBroker().createService({ name: "orders", mixins: [outboxMixin()] }),
   ).toThrow(
@@ -84,7 +84,7 @@ it("rejects a mixin without the middleware, and a broker with the middleware twi
   );
 });
 
-it("rejects a handler that the contract does not bind, and two versions of a service on one queue", () => {
+it("rejects a handler for an event that the contract does not subscribe to, and two versions of a service on one queue", () => {
   const shipping = (consumes, version?) => ({
     name: "shipping",
     version,
@@ -116,7 +116,7 @@ it.each([
   },
 );
 
-it("the manual documents exactly the options that backbone() accepts", () => {
+it("the manual documents exactly the options that the library's setup function backbone() accepts", () => {
   const page = readFileSync(
     new URL("../../../mixins/docs/options.md", import.meta.url),
     "utf8",

@@ -5,7 +5,7 @@ import { backboneOptions } from "#shared/node/backbone";
 import { contracts } from "../../../services/contracts.ts";
 import { readEnv } from "../../../services/settings.ts";
 
-it("restoreInput is enabled only if the node has a domain written for an earlier release", () => {
+it("the compatibility option restoreInput is enabled only if the node runs a domain written for an earlier release", () => {
   const env = readEnv({ NODE_ENV: "test" });
   const isRestoreEnabled = (nodeContracts) =>
     backboneOptions({ env, registry: createRegistry(nodeContracts) }).restoreInput;

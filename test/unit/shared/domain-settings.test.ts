@@ -53,7 +53,7 @@ describe("settings of a new domain", () => {
   });
 });
 
-describe("setting rules of the product's domains", () => {
+describe("validation of the product's settings", () => {
   const production = {
     NODE_ENV: "production",
     MONGO_URL: "mongodb://127.0.0.1/?replicaSet=rs0",

@@ -252,7 +252,7 @@ describe("string schemas in the contracts", () => {
     ]),
   );
 
-  it("every pattern and format has an error message, and no pattern classifies characters by hand", () => {
+  it("every regex pattern and format in the schemas has an error message", () => {
     expect(nodes.length).toBeGreaterThan(200);
     expect(
       nodes

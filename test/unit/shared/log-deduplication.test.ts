@@ -68,7 +68,7 @@ describe("deduplication of log lines", () => {
     expect(lines).toHaveLength(3);
   });
 
-  it("never suppresses lines about another event, attempt or request, or info lines", () => {
+  it("never suppresses info lines, or lines that differ in their event id, attempt number or request id", () => {
     const log = createLog("info");
     const [firstId, secondId] = [
       "01a231fb-1e93-76f7-a751-2847a6c64058",
@@ -89,7 +89,7 @@ describe("deduplication of log lines", () => {
     expect(lines).toHaveLength(3);
   });
 
-  it("the message key ignores numbers and queue names, but keeps ids", () => {
+  it("the deduplication key ignores numbers and queue names, but not ids", () => {
     expect(toMessageKey("ai.q: 3 left after 1.5 s")).toBe(
       toMessageKey("tickets.q: 12 left after 2 s"),
     );

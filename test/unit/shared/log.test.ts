@@ -17,7 +17,7 @@ describe("log lines", () => {
     expect(new Date(line.time).toISOString()).toBe(line.time);
   });
 
-  it("includes the context's ids, even after an await, and none outside the context", async () => {
+  it("a line includes the ids of the current log context, even after an await, and no ids outside a context", async () => {
     const lineInContext = await withLogContext(
       { requestId: "r-1", eventId: "e-1" },
       async () => {

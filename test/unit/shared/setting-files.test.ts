@@ -27,7 +27,7 @@ function findSettingErrors(settings: Record<string, string>): readonly string[] 
   }
 }
 
-describe("settings from NAME_FILE", () => {
+describe("settings read from a file (<NAME>_FILE)", () => {
   it("reads the value from the file, without the trailing newline", () => {
     const password = writeSettingFile("password", "correct horse battery\n");
     const days = writeSettingFile("days", "3");
@@ -39,7 +39,7 @@ describe("settings from NAME_FILE", () => {
     });
   });
 
-  it("a value from a file counts as set, both for production's requirements and for TRANSPORTER_URL", () => {
+  it("a value from a file counts as set when required settings and TRANSPORTER_URL are checked", () => {
     const env = readEnv({
       NODE_ENV: "production",
       ADMIN_PASSWORD_FILE: writeSettingFile("admin", "correct horse battery"),
@@ -172,13 +172,13 @@ describe("TLS requirement in production", () => {
   );
 });
 
-describe("NAME_URL_PASSWORD", () => {
+describe("URL passwords given separately (<NAME>_URL_PASSWORD)", () => {
   it.each([
     ["amqp://ann@a,b:5673/events", "amqp://ann:%20%2F%40%2541%23%24%26@a,b:5673/events"],
     ["amqp://ann:own@a/events", "amqp://ann:own@a/events"],
     ["amqp://a/events", "amqp://a/events"],
   ])(
-    "adds the encoded password only for a user without one: %s becomes %s",
+    "inserts the encoded password only if the URL has a user but no password: %s becomes %s",
     (AMQP_URL, expected) => {
       expect(readEnv({ AMQP_URL, AMQP_URL_PASSWORD: " /@%41#$&" }).AMQP_URL).toBe(
         expected,

@@ -292,7 +292,7 @@ describe("CSV files", () => {
     ).toEqual(expected);
   });
 
-  it("keeps the detected header line if a mapping leaves another column ambiguous", async () => {
+  it("keeps the detected header line when a column mapping is given but another column is still ambiguous", async () => {
     await expect(
       read("Objekt;WE;Betrag (alt);Betrag (neu)\n1;a;1;2\n2;b;3;4", {
         columns: "unit:A",
@@ -372,7 +372,7 @@ describe(".xlsx workbooks", () => {
     expect(await readValues(file)).toEqual([{ unit: "1", due: "2021-04-01" }]);
   });
 
-  it("repeats a merged text cell, and reports merged amounts, error cells and uncomputed formulas", async () => {
+  it("copies a merged text cell to each of its rows, and reports merged amounts, error cells and uncomputed formulas", async () => {
     const failed = { xml: ' t="e"><v>#REF!</v>' };
     const rows = [
       header,
@@ -395,7 +395,7 @@ describe(".xlsx workbooks", () => {
     ]);
   });
 
-  it("reads the only visible sheet that fits, or the sheet that the user names", async () => {
+  it("reads the only visible sheet with the expected columns, or the sheet that the user names", async () => {
     const sheet = (name: string) => ({ name, rows: [header, [name]] });
     const otherSheets = [
       { name: "Info", rows: [["Read me"]] },

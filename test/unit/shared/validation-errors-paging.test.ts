@@ -148,7 +148,7 @@ describe("infrastructure failures", () => {
     ).toBe(false);
   });
 
-  it("a connection error wrapped in a bulk write error counts, but a rejected write does not", () => {
+  it("a connection error inside a bulk write error counts as an infrastructure failure, but a rejected write does not", () => {
     const bulk = (error: object) =>
       new MongoBulkWriteError(error as never, { insertedCount: 0 } as never);
     const socketError = Object.assign(

@@ -44,7 +44,7 @@ async function secondOfExit({ connections = [], packets = [], readyAt = 0 }) {
   }
 }
 
-it("exits shortly before the limit if no packet arrives", () =>
+it("exits the process shortly before the time limit if the transporter receives no packet", () =>
   expect(secondOfExit({ packets: [4] })).resolves.toBe(4 + 13));
 
 it("a new connection restarts the time limit", () =>
@@ -63,8 +63,8 @@ it("exits if the node can't reconnect although RabbitMQ is available", () =>
     73,
   ));
 
-it("connections that keep failing don't extend the limit again", () =>
+it("repeated reconnects that receive no packet restart the time limit only once", () =>
   expect(secondOfExit({ connections: [8, 14, 20, 26] })).resolves.toBe(8 + 13));
 
-it("a reconnect restarts the limit again if the previous connection received a packet", () =>
+it("a reconnect restarts the time limit if the previous connection received a packet", () =>
   expect(secondOfExit({ connections: [8, 26], packets: [18] })).resolves.toBe(26 + 13));

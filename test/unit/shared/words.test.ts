@@ -175,7 +175,7 @@ describe("typos and compounds", () => {
       expect(listLetterSwaps(word)).toEqual([]);
   });
 
-  it("numbers, character pairs and words with digits get no typo matching", () => {
+  it("typo matching applies only to alphabetic words, not to numbers, symbols, or Chinese or Thai text", () => {
     expect(["lift", "ліфт", "मीटर", "고장"].filter(isAlphabetic)).toHaveLength(4);
     expect(
       ["2026", "b12", "3.14", "#61", "電梯", "สีย", "🔥", "c++"].filter(isAlphabetic),

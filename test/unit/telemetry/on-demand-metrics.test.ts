@@ -27,7 +27,7 @@ function startMetrics(readersRefresh: boolean) {
   return { metrics, calls };
 }
 
-it("on-demand samplers don't run without a reader, and run once for reads in quick succession", async () => {
+it("on-demand metrics are sampled only when they are read, and only once for reads in quick succession", async () => {
   const { metrics, calls } = startMetrics(true);
   await advanceSeconds(15);
   expect(calls).toEqual({ always: 3, forReaders: 0 });
@@ -39,7 +39,7 @@ it("on-demand samplers don't run without a reader, and run once for reads in qui
   expect(calls.forReaders).toBe(2);
 });
 
-it("on-demand samplers run every 5 s if readers don't trigger a refresh", async () => {
+it("on-demand metrics are sampled every 5 s if refreshing on read is turned off", async () => {
   const { calls } = startMetrics(false);
   await advanceSeconds(15);
   expect(calls).toEqual({ always: 3, forReaders: 3 });

@@ -28,7 +28,7 @@ it("allowServerErrors permits only the given status, and only in the current tes
   expect(endTest()).toContain("answered 503");
 });
 
-it("also detects a 5xx response to node:http clients", async () => {
+it("the guard against unexpected 5xx responses also covers node:http clients", async () => {
   const [response] = await once(get(`${url}/api/v1/500`), "response");
   await once(response.resume(), "end");
   expect(endTest()).toContain("answered 500");

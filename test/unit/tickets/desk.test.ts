@@ -122,7 +122,7 @@ describe("SLA clocks after a change of business hours", () => {
     );
   });
 
-  it("unchanged settings change nothing, and an expired clock stays as it was", () => {
+  it("reapplying the same business hours changes nothing, and new hours don't move a deadline that has passed", () => {
     const unchangedTicket = ticket({ targets: DEFAULT_TARGET_HOURS });
     expect(
       applyServiceLevel(

@@ -31,7 +31,7 @@ import {
 const foreignStaff = person("other", { role: "manager", buildingId: "another house" });
 
 describe("tickets", () => {
-  it("a new ticket is open, has trimmed texts and version 1, and is due by its priority", () => {
+  it("a new ticket is open, has trimmed texts and version 1, and gets a due date from its priority", () => {
     expect(ticket()).toMatchObject({
       status: "open",
       title: "Tap",
@@ -129,7 +129,7 @@ describe("tickets", () => {
     });
   });
 
-  it("for any sequence of steps, the version counts only legal ones, and final states stay final", () => {
+  it("for any sequence of transitions, only legal ones increase the version, and a final status never changes", () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.constantFrom(...all), fc.constantFrom(staff, reporter)), {
@@ -155,7 +155,7 @@ describe("tickets", () => {
     );
   });
 
-  it("the reporter can edit an open ticket's text, staff also its other fields, and nobody a finished ticket", () => {
+  it("the reporter can edit an open ticket's text, staff can also edit its other fields, and nobody can edit a finished ticket", () => {
     expect(update(ticket(), { title: "Taps" }, reporter, now)).toMatchObject({
       title: "Taps",
       version: 2,

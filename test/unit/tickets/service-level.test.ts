@@ -24,7 +24,7 @@ describe("SLA clocks", () => {
   const getDueTime = (current: TicketDoc) =>
     current.sla.solution.dueAt.toISOString().slice(8, 16);
 
-  it("staff's first transition or assignment counts as the first response, but the reporter's does not", () => {
+  it("the first status change or assignment by staff counts as the first response, but one by the reporter does not", () => {
     expect(
       transition(ticket(), full("cancelled"), reporter, later).sla.first_response.metAt,
     ).toBeNull();
@@ -39,7 +39,7 @@ describe("SLA clocks", () => {
     ).toEqual(later);
   });
 
-  it("the solution clock pauses while a ticket is deferred, and resumes with the remaining time", () => {
+  it("the resolution clock pauses while a ticket is deferred, and resumes with the remaining time", () => {
     // The ticket is due on Thursday at 11:00 in Berlin. Two of its thirty business hours have passed when it is
     // deferred.
     expect(getDueTime(ticket())).toBe("05T10:00");
@@ -55,7 +55,7 @@ describe("SLA clocks", () => {
     expect(getDueTime(reopened)).toBe("12T15:00");
   });
 
-  it("resolving meets the solution target, and reopening resumes the clock with the remaining time", () => {
+  it("resolving a ticket meets the resolution target, and reopening it resumes the clock with the remaining time", () => {
     const resolved = transition(
       ticket({ status: "in_progress" }),
       full("resolved"),
@@ -68,7 +68,7 @@ describe("SLA clocks", () => {
     expect(getDueTime(returned)).toBe("09T10:00");
   });
 
-  it("for any sequence of steps, the solution clock runs only while the ticket is open or in progress", () => {
+  it("for any sequence of transitions, the resolution clock runs only while the ticket is open or in progress", () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.constantFrom(...all), fc.integer({ min: 1, max: 200 })), {

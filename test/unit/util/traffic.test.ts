@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { Traffic } from "../../../mixins/util/process/traffic.ts";
 
-it("the rate covers the last minute, and is not extrapolated on a node that has just started", () => {
+it("the event rate covers the last minute, and is not extrapolated on a node that has just started", () => {
   // The start is rounded, because with fractions two times a minute apart may differ by slightly less than 60,000 ms.
   const [traffic, start] = [new Traffic(), Math.ceil(performance.now())];
   const rateAt = (seconds) => traffic.measure(start + seconds * 1000)[0].perMinute;
@@ -14,7 +14,7 @@ it("the rate covers the last minute, and is not extrapolated on a node that has 
   expect(rateAt(220)).toEqual(closeTo(2));
 });
 
-it("limits the number of event types in a report, while still counting all events for their service", () => {
+it("a traffic report lists a limited number of event types, but each service's total still counts all events", () => {
   const traffic = new Traffic();
   for (let n = 0; n < 5_000; n++) traffic.add("orders", "published", 1, `order.${n}`);
   const rates = traffic.measure();
