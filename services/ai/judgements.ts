@@ -20,8 +20,8 @@ import type { Moderation, Summary, Triage } from "./provider.ts";
 import { insertOnce, publishDanger, publishSummary, results } from "./repository.ts";
 
 /**
- * The outcome of analysing one text: the text itself, the results (moderation, triage and summary), and the provider
- * and model that produced these results.
+ * The outcome of analysing one text. `data` is the text, `learned` holds the results (moderation, triage and summary),
+ * and `by` names the provider and model that produced these results.
  */
 export interface AnalysisOutcome {
   data: TextToAnalyse;
