@@ -20,7 +20,7 @@ export interface CounterDoc {
 }
 
 interface Counter {
-  window: number;
+  minute: number;
   /**
    * The request count of all gateways, as last read from MongoDB. It includes the requests that this gateway had
    * already written.
@@ -73,8 +73,8 @@ export class RateLimiter {
     const now = this.#now();
     const currentMinute = Math.floor(now / WINDOW_MS);
     let counter = this.#counters.get(key);
-    if (counter?.window !== currentMinute) {
-      counter = { window: currentMinute, sharedCount: 0, localCount: 0 };
+    if (counter?.minute !== currentMinute) {
+      counter = { minute: currentMinute, sharedCount: 0, localCount: 0 };
       this.#counters.set(key, counter);
     }
     counter.localCount += 1;
@@ -103,7 +103,7 @@ export class RateLimiter {
     const currentMinute = Math.floor(this.#now() / WINDOW_MS);
     const changedCounters: { id: string; counter: Counter; count: number }[] = [];
     for (const [key, counter] of this.#counters) {
-      if (counter.window !== currentMinute) this.#counters.delete(key);
+      if (counter.minute !== currentMinute) this.#counters.delete(key);
       else if (counter.localCount > 0)
         changedCounters.push({
           id: `${key}@${currentMinute}`,

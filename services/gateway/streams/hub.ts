@@ -89,7 +89,7 @@ export class StreamHub {
    * @throws TooManyStreamsError if the user has too many open streams
    * @throws UnavailableError if the gateway is shutting down
    */
-  async admit(userId: string): Promise<string> {
+  async prepareOpen(userId: string): Promise<string> {
     if (this.#isStopping) throw new UnavailableError("This gateway is shutting down.");
     this.assertBelowStreamLimit(userId);
     return this.#position ?? (await this.#options.readSince({})).position;

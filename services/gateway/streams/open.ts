@@ -41,7 +41,7 @@ export async function openStream(
   res: ServerResponse,
   { actor, params: { topics, after } }: StreamRequest<StreamParams>,
 ): Promise<void> {
-  const startPosition = await hub.admit(actor.userId);
+  const startPosition = await hub.prepareOpen(actor.userId);
   // Checks the limit again, because the user may have opened other streams during the `await` above.
   hub.assertBelowStreamLimit(actor.userId);
   const client = startResponse(req, res, actor);
@@ -59,7 +59,7 @@ export function openOverview(
   res: ServerResponse,
   { actor, params }: StreamRequest<ParamsOf<"ops.overview">>,
 ): void {
-  hub.admit(actor.userId);
+  hub.assertCanOpen(actor.userId);
   const client = startResponse(req, res, actor);
   if (client) hub.open(client, ["health", ...(params.parts ?? OVERVIEW_PARTS)]);
 }

@@ -52,7 +52,7 @@ export class OverviewHub<P extends string = OverviewStreamPart> {
    * @throws TooManyStreamsError if the user has too many open streams
    * @throws UnavailableError if the gateway is shutting down
    */
-  admit(userId: string): void {
+  assertCanOpen(userId: string): void {
     if (this.#isStopping) throw new UnavailableError("This gateway is shutting down.");
     if (this.#getUserStreams(userId).length >= MAX_STREAMS_PER_USER)
       throw new TooManyStreamsError(MAX_STREAMS_PER_USER);

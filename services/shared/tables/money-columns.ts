@@ -17,7 +17,7 @@ export interface MoneyRule {
    * The name of a field that lets the import verify the amounts, such as a running balance. If the file has that field,
    * the user never has to choose a column.
    */
-  provenBy?: string;
+  verifiedBy?: string;
   /**
    * Makes a column count as money only if its numbers have cents or a currency sign. Set it for files with many other
    * numbers, such as account numbers.
@@ -116,7 +116,7 @@ export function findUnreadMoneyColumns(
     isKnownLayout,
   }: Header,
   data: readonly Line[],
-  { names, provenBy: verifiedBy = "", needsCents }: MoneyRule,
+  { names, verifiedBy = "", needsCents }: MoneyRule,
 ): number[] {
   const isDecided =
     isKnownLayout ||

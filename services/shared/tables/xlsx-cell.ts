@@ -10,7 +10,7 @@ export interface RawCell {
   value?: string;
   isFormula?: true;
   /** The cell's number format, such as `dd.mm.yyyy`. */
-  pattern: string;
+  numberFormat: string;
 }
 
 /** The number of days between the two epochs from which workbooks count dates: 1900, and 1904 on Macs. */
@@ -23,7 +23,7 @@ const MAX_TYPED_DECIMALS = 6;
 const FORMAT_OPTIONS = { throws: false, nbsp: false };
 
 export function convertCell(rawCell: RawCell, is1904: boolean): Cell | undefined {
-  const { type, value = "", isFormula, pattern: numberFormat } = rawCell;
+  const { type, value = "", isFormula, numberFormat } = rawCell;
   const text = trimInvisible(unescapeText(value));
   if (isFormula && text === "" && type !== "str")
     return {

@@ -23,7 +23,7 @@ interface Workbook {
   scan: ScanPart;
   strings: string[];
   /** The number format of each cell style, by the style's index. */
-  patterns: string[];
+  numberFormats: string[];
   is1904: boolean;
   /** Adds to the number of cells read so far, and throws TooMuchWorkError if the total exceeds the limit. */
   countCells(cells: number): void;
@@ -66,7 +66,7 @@ async function readWorkbook(scan: ScanPart): Promise<Sheet[]> {
     scan,
     is1904,
     strings: await readSharedStrings(scan, relationships.get("sharedStrings") ?? ""),
-    patterns: await readNumberFormats(scan, relationships.get("styles") ?? ""),
+    numberFormats: await readNumberFormats(scan, relationships.get("styles") ?? ""),
     countCells(count) {
       cellCount += count;
       if (cellCount > TABLE_LIMITS.maxCells)
@@ -152,7 +152,7 @@ async function readLines(workbook: Workbook, path: string): Promise<Line[]> {
   const lines = new Map<number, Line>();
   const merges: string[] = [];
   let [line, columnIndex] = [0, -1];
-  let rawCell: RawCell = { type: "n", pattern: "General" };
+  let rawCell: RawCell = { type: "n", numberFormat: "General" };
   const sheetExists = await workbook.scan(path, {
     open(tag, { r, t = "n", s = "0", ref }) {
       if (tag === "row")
@@ -161,7 +161,7 @@ async function readLines(workbook: Workbook, path: string): Promise<Line[]> {
       if (tag === "mergeCell" && ref) merges.push(ref);
       if (tag !== "c") return;
       columnIndex = r ? parseCellAddress(r).columnIndex : columnIndex + 1;
-      rawCell = { type: t, pattern: workbook.patterns[Number(s)] ?? "General" };
+      rawCell = { type: t, numberFormat: workbook.numberFormats[Number(s)] ?? "General" };
     },
     close(tag, text) {
       if (tag === "t") rawCell.value = (rawCell.value ?? "") + text;

@@ -136,6 +136,6 @@ describe("Overview streams", () => {
     await advanceTime(STEP_MS);
     hub.stop();
     expect([line.destroyed, hub.size]).toEqual([true, 0]);
-    expect(() => hub.admit("otto")).toThrow("shutting down");
+    expect(() => hub.assertCanOpen("otto")).toThrow("shutting down");
   });
 });

@@ -67,7 +67,7 @@ function createHub() {
   const open = async (actor: Actor, after?: string) => {
     actors.set(actor.userId, actor);
     const line = new FakeLine();
-    const from = await hub.admit(actor.userId);
+    const from = await hub.prepareOpen(actor.userId);
     const options = {
       actor,
       token: actor.userId,

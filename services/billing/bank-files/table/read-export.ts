@@ -96,7 +96,7 @@ async function openTable(
         required: ["day"],
         money: {
           names: ["amount", "credit", "debit"],
-          provenBy: "balance",
+          verifiedBy: "balance",
           needsCents: true,
         },
         layouts,
