@@ -47,7 +47,7 @@ export function buildNpmSurface(
  */
 function findColumns(action: string, sources: Sources): string[] {
   const call = new RegExp(
-    `implement\\(\\s*"${action}"[^]*?(?:sheetOf|longSheetOf|buildCsvInWorker)\\(\\s*\\w+,\\s*(\\w+)`,
+    `implement\\(\\s*"${action}"[^]*?(?:formatCsv|formatLargeCsv|sheetOf|longSheetOf|buildCsvInWorker)\\(\\s*\\w+,\\s*(\\w+)`,
   );
   for (const [file, text] of sources) {
     const name = call.exec(text)?.[1];
@@ -56,7 +56,7 @@ function findColumns(action: string, sources: Sources): string[] {
     const columnList = list.exec(readWithImports(sources, file).join("\n"))?.[1];
     if (columnList) return JSON.parse(`[${columnList.replace(/,$/, "")}]`);
   }
-  throw new Error(`${action} must pass sheetOf a constant that lists its columns.`);
+  throw new Error(`${action} must pass formatCsv a constant that lists its columns.`);
 }
 
 export const buildTableSurface = (

@@ -321,8 +321,8 @@ describe("compatibility check for exported tables", () => {
 
   it("fails if a table's columns can't be found in the source", () => {
     expect(() =>
-      buildTableSurface([tickets], editSources("longSheetOf(items", "csvOf(items")),
-    ).toThrow("tickets.exportCsv must pass sheetOf");
+      buildTableSurface([tickets], editSources("formatLargeCsv(items", "csvOf(items")),
+    ).toThrow("tickets.exportCsv must pass formatCsv");
   });
 });
 

@@ -90,7 +90,7 @@ describe("business hours", () => {
     ).toBe(0);
   });
 
-  it("openTimeBetween is the inverse of addOpenTime from any start time", () => {
+  it("businessTimeBetween is the inverse of addBusinessTime from any start time", () => {
     const moment = fc.date({
       min: utc("2026-01-01T00:00"),
       max: utc("2027-01-01T00:00"),
