@@ -4,7 +4,7 @@ import { lazy, requirePackage } from "#shared/flow/lazy";
 import { inWorker } from "#shared/workers/pool";
 import { createBoundedQueue } from "#shared/workers/queue";
 import { PictureUnreadableError } from "./errors.ts";
-import type { withoutPlaces } from "./video-location.ts";
+import type { removeVideoLocation } from "./video-location.ts";
 
 const loadSharp = lazy(() => {
   const sharp = requirePackage<typeof import("sharp").default>("sharp");
@@ -147,9 +147,9 @@ function overwriteMetadata(
   return cleanedContent;
 }
 
-const removeVideoLocationInWorker = inWorker<typeof withoutPlaces>(
+const removeVideoLocationInWorker = inWorker<typeof removeVideoLocation>(
   new URL("./video-location.ts", import.meta.url),
-  "withoutPlaces",
+  "removeVideoLocation",
 );
 
 /**

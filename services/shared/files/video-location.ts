@@ -6,7 +6,7 @@ const COORDINATES =
  * Returns a copy of a video without the location at which it was recorded. Videos store the coordinates as text, whose
  * digits are overwritten with zeros.
  */
-export function withoutPlaces(content: Buffer): Buffer {
+export function removeVideoLocation(content: Buffer): Buffer {
   const cleanedContent = Buffer.from(content);
   for (const { 0: coordinates, index } of content
     .toString("latin1")

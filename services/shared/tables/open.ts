@@ -90,8 +90,8 @@ async function openWorkbook(
   requestedSheet: string | undefined,
 ): Promise<OpenedTable> {
   // The .xlsx reader is imported on demand, so that its libraries are not loaded for CSV files.
-  const { sheetsOf } = await import("./xlsx.ts");
-  const sheets = (await sheetsOf(bytes)).map((sheet) => ({
+  const { readSheets } = await import("./xlsx.ts");
+  const sheets = (await readSheets(bytes)).map((sheet) => ({
     ...sheet,
     header: finder.find(sheet.lines),
   }));

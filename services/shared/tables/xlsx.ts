@@ -34,7 +34,7 @@ interface Workbook {
  * @throws MalformedBodyError if the file is damaged or is not a workbook
  * @throws TooMuchWorkError if the file exceeds a limit
  */
-export async function sheetsOf(bytes: Buffer): Promise<Sheet[]> {
+export async function readSheets(bytes: Buffer): Promise<Sheet[]> {
   try {
     return await readWorkbook(await openWorkbookArchive(bytes));
   } catch (error) {
