@@ -19,9 +19,15 @@ const republishFields = {
       "End of the publication period, exclusive. It can't be in the future, because events sent again would be found again",
   }),
   eventType: Type.Optional(
-    Type.String({ minLength: 1, maxLength: 200, description: "Only these" }),
+    Type.String({
+      minLength: 1,
+      maxLength: 200,
+      description: "Republishes only the events of this type.",
+    }),
   ),
-  dryRun: Type.Optional(Type.Boolean({ description: "Only count" })),
+  dryRun: Type.Optional(
+    Type.Boolean({ description: "Counts the events, and republishes none." }),
+  ),
 };
 export const RepublishParams = Type.Object(republishFields, closed);
 export const RepublishedSchema = Type.Object({

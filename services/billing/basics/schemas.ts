@@ -4,7 +4,9 @@ import { described, Id, nullable, text } from "#shared/fields";
 
 export const Amount = Type.Integer({ description: "Minor units of the currency." });
 
-export const Currency = Type.String({ description: "ISO 4217." });
+export const Currency = Type.String({
+  description: "An ISO 4217 currency code, such as EUR.",
+});
 
 export const PayerId = nullable(
   described(

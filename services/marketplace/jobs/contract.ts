@@ -144,7 +144,7 @@ export const jobEvents = {
     providerId: Id,
     buildingId: Id,
     authorId: UserIdOrNull,
-    title: Type.String({ description: "The job's." }),
+    title: Type.String({ description: "The job's title." }),
     from: oneOf("visible", "hidden"),
     to: oneOf("visible", "hidden"),
     actorId: Actor,
