@@ -305,7 +305,7 @@ describe("payouts to tradespeople", () => {
     await expectBooksToBalance(world, rest, admin);
   });
 
-  it("a payout by bank is allowed once the payment provider has rejected its transfer, but not while the outcome is unknown", async () => {
+  it("a payout by bank is allowed after a transfer through the payment provider has failed, but not while that transfer may still succeed", async () => {
     const market = new Market(till);
     const sue = await rest.newPerson(admin, "Sue");
     people.push(sue);

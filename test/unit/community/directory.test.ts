@@ -62,7 +62,7 @@ describe("building directory", () => {
     expect(hasLeft(deletedPerson, "lime")).toBe(true);
   });
 
-  it("a person has left a building only after their residency and roles there have ended", () => {
+  it("a person counts as having left a building only when both their residency and their roles there have ended", () => {
     const personWithResidency = (state: "waiting" | "verified" | "ended") =>
       withResidency(newPerson("ann"), {
         residencyId: "r",

@@ -221,7 +221,7 @@ describe("archiving a dead letter", () => {
     },
   );
 
-  it("reopens the same dead letter when its replay fails", () => {
+  it("a replayed event that fails again reopens its dead letter instead of creating a second one", () => {
     const decision = decide(
       storedDeadLetter({ status: "replaying", episode: 2, version: 2 }),
       read(body, { ...failureHeaders, "x-error-code": "OTHER", "x-episode": 2 }),

@@ -121,7 +121,7 @@ describe("time of the next digest", () => {
     ),
   );
 
-  it("a time skipped by daylight saving moves one hour later that day", () => {
+  it("the digest is sent an hour later if daylight saving time skips its time of day", () => {
     expect(
       nextLocalTime(
         new Date("2030-03-30T23:30:00Z"),

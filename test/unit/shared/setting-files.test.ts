@@ -158,7 +158,7 @@ describe("TLS requirement in production", () => {
     ["AMQP_URL", "amqp://u:p@localhost,rabbit/events", "amqps://"],
     ["TRANSPORTER_URL", "amqps://u:p@a/t,amqp://u:p@10.0.0.7/t", "amqps://"],
   ])(
-    "rejects %s=%s with a remedy, unless plain connections are allowed",
+    "rejects %s=%s and suggests a fix, unless unencrypted connections are allowed",
     (name, url, remedy) => {
       const settings = { ...localSettings, [name]: url };
       expect(findSettingErrors(settings)).toEqual([

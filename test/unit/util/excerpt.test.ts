@@ -71,7 +71,7 @@ describe("excerpt", () => {
     expect(process.threadCpuUsage(cpuBefore).user / 1_000).toBeLessThan(1_000);
   });
 
-  it("characterStart moves an index to the start of its character, or to the text's edge", () => {
+  it("characterStart moves an index to the start of its character, and clamps an index outside the text", () => {
     expect(
       [-1, 0, 1, 2, 3, 4, 5, 9].map((index) => characterStart("a🇩🇪", index)),
     ).toEqual([0, 0, 1, 1, 1, 1, 5, 5]);
