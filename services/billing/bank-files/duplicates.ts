@@ -47,7 +47,7 @@ interface PaymentGroup {
    * True if the group comes from a camt.053 file, the bank's final daily statement. That file lists every entry of its
    * days, so it must also contain every booked payment from an intraday report or a notification.
    */
-  isComplete: boolean;
+  isFromDailyStatement: boolean;
 }
 
 /**
@@ -77,7 +77,8 @@ const areKnownToDiffer = (a: string | null, b: string | null): boolean =>
 const areCompatible = (a: PaymentGroup, b: PaymentGroup): boolean =>
   !areKnownToDiffer(a.iban, b.iban) &&
   (!areKnownToDiffer(a.reference, b.reference) ||
-    ((a.isComplete || b.isComplete) && !areKnownToDiffer(a.text, b.text)));
+    ((a.isFromDailyStatement || b.isFromDailyStatement) &&
+      !areKnownToDiffer(a.text, b.text)));
 
 /**
  * Splits a text into words, ignoring the differences that banks introduce: upper and lower case, punctuation, and ü
@@ -99,7 +100,7 @@ function toGroup(payment: ComparedPayment, amount = payment.amount): PaymentGrou
     hasOwnReference: !!booking?.reference && booking.total === amount,
     iban,
     text: splitWords(text.replace(/\s+/g, "")).join("") || null,
-    isComplete: message === "camt.053",
+    isFromDailyStatement: message === "camt.053",
   };
 }
 
@@ -192,7 +193,7 @@ export async function findDuplicates(
     ] as const;
   };
   const matchesByAmount = (a: PaymentGroup, b: PaymentGroup): boolean =>
-    (a.isComplete || b.isComplete) && areCompatible(a, b);
+    (a.isFromDailyStatement || b.isFromDailyStatement) && areCompatible(a, b);
   for (const groupBy of ["booking", "payment"] as const) {
     const groups = await groupUnpaired(groupBy);
     for (const getMatchKey of MATCH_KEY_GETTERS)

@@ -30,7 +30,7 @@ const fingerprint = (parts: readonly unknown[]): string =>
  */
 interface StatementSequence {
   lastDay: string;
-  counts: Map<string, number>;
+  countByFingerprint: Map<string, number>;
   keyedEntries: KeyedEntry[];
 }
 
@@ -63,7 +63,7 @@ function createSequenceFinder(): (statement: Statement) => StatementSequence {
       (days[0] ?? previousSequence.lastDay) >= previousSequence.lastDay;
     const sequence: StatementSequence = continuesSequence
       ? previousSequence
-      : { lastDay: "", counts: new Map(), keyedEntries: [] };
+      : { lastDay: "", countByFingerprint: new Map(), keyedEntries: [] };
     sequence.lastDay = days.at(-1) ?? sequence.lastDay;
     if (continuesSequence) sequencesByClosingBalance.delete(openingKey);
     sequencesByClosingBalance.set(`${message} ${balances?.closing}`, sequence);
@@ -90,7 +90,7 @@ function groupIntoSequences(statements: readonly Statement[]): KeyedEntry[][] {
     const statementFingerprint = fingerprint([message, balances, fingerprints]);
     if (balances && seenStatements.has(statementFingerprint)) continue;
     seenStatements.add(statementFingerprint);
-    const { counts: countByFingerprint, keyedEntries } = findSequence(statement);
+    const { countByFingerprint, keyedEntries } = findSequence(statement);
     sequences.add(keyedEntries);
     const bookingIds = new Map<StatementLine, string>();
     entries.forEach((entry, index) => {

@@ -29,7 +29,7 @@ export async function loadBankAccount(
     opening: storedOpening,
     bankDays,
     transfers,
-    breaks: mismatches,
+    mismatches,
   } = await loadStatementChain(tx, buildingId);
   const [firstDay] = [bankDays[0], transfers[0]]
     .flatMap((daySum) => daySum?.day ?? [])

@@ -14,21 +14,21 @@ export interface Evidence {
    * The accounts whose payment reference is in the text. This is the strongest clue, because a reference has check
    * digits.
    */
-  reference: AccountIds;
+  byReference: AccountIds;
   /** The accounts whose invoice number is in the text. A number has no check digits, so it may be mistyped. */
-  number: AccountIds;
+  byInvoiceNumber: AccountIds;
   /**
    * The accounts that the invoice number points to if a space in it is ignored, as when `LIME-2026-1 7` is read as
    * `LIME-2026-17`.
    */
-  joinedNumber: AccountIds;
-  iban: AccountIds;
-  sender: AccountIds;
+  byNumberWithoutSpace: AccountIds;
+  byIban: AccountIds;
+  bySenderName: AccountIds;
   /** True if the sender's name matches only payers of other buildings that share this bank account. */
   isSenderElsewhere: boolean;
   /** For each name in the transfer's text, the accounts that the name may refer to. */
-  text: readonly AccountIds[];
-  amount: AccountIds;
+  byNameInText: readonly AccountIds[];
+  byAmount: AccountIds;
 }
 
 export interface Match {
@@ -54,11 +54,11 @@ const contradicts = (clue: AccountIds, payers: AccountIds): boolean =>
  * payer, the result is a conflict: the sender has probably reused an old transfer without changing its reference.
  */
 function decideByReference({
-  reference: byReference,
-  number: byInvoiceNumber,
-  sender: bySenderName,
-  text: byNameInText,
-  amount: byAmount,
+  byReference,
+  byInvoiceNumber,
+  bySenderName,
+  byNameInText,
+  byAmount,
 }: Evidence): MatchResult {
   const accountIds = [...byReference, ...byInvoiceNumber];
   const namedPayers = byNameInText.filter((name) => !supports(name, bySenderName)).flat();
@@ -72,12 +72,12 @@ function decideByReference({
 }
 
 function decideByInvoiceNumber({
-  number: byInvoiceNumber,
-  joinedNumber: byNumberWithoutSpace,
-  iban: byIban,
-  sender: bySenderName,
-  text: byNameInText,
-  amount: byAmount,
+  byInvoiceNumber,
+  byNumberWithoutSpace,
+  byIban,
+  bySenderName,
+  byNameInText,
+  byAmount,
 }: Evidence): MatchResult {
   const isKnownIban = supports(byIban, byInvoiceNumber);
   const isPayerNamed = [bySenderName, ...byNameInText].some((clue) =>
@@ -104,10 +104,10 @@ function decideByInvoiceNumber({
  * then rule out all but one account.
  */
 function decideByIban({
-  iban: byIban,
-  sender: bySenderName,
-  text: byNameInText,
-  amount: byAmount,
+  byIban,
+  bySenderName,
+  byNameInText,
+  byAmount,
 }: Evidence): MatchResult {
   const accountIds = byIban.filter(
     (id) => ![...byNameInText, byAmount].some((clue) => contradicts(clue, [id])),
@@ -117,7 +117,7 @@ function decideByIban({
 }
 
 export function identifyPayer(evidence: Evidence): MatchResult {
-  if (evidence.reference.length > 0) return decideByReference(evidence);
-  if (evidence.number.length > 0) return decideByInvoiceNumber(evidence);
-  return evidence.iban.length > 0 ? decideByIban(evidence) : "unknown";
+  if (evidence.byReference.length > 0) return decideByReference(evidence);
+  if (evidence.byInvoiceNumber.length > 0) return decideByInvoiceNumber(evidence);
+  return evidence.byIban.length > 0 ? decideByIban(evidence) : "unknown";
 }

@@ -147,18 +147,18 @@ export async function loadEvidence(
     const paysAllMentioned =
       sumUnpaidAmounts(ownInvoices.map(({ _id }) => accountBook.getDebt(_id))) === amount;
     return {
-      reference: [...listAccountIds(referencedInvoices), ...quotedAccountIds],
-      number: listAccountIds(
+      byReference: [...listAccountIds(referencedInvoices), ...quotedAccountIds],
+      byInvoiceNumber: listAccountIds(
         ownInvoices.filter((invoice) => !referencedInvoices.includes(invoice)),
       ),
-      joinedNumber: listAccountIds(joinedInvoices),
-      iban,
-      sender: senderAccountIds,
+      byNumberWithoutSpace: listAccountIds(joinedInvoices),
+      byIban: iban,
+      bySenderName: senderAccountIds,
       isSenderElsewhere:
         senderAccountIds.length > 0 &&
         senderAccountIds.every((id) => neighbourPayerIds.has(id)),
-      text: payerNames.findInText(text),
-      amount: [
+      byNameInText: payerNames.findInText(text),
+      byAmount: [
         ...listAccountIds(invoicesByUnpaidAmount.get(amount) ?? []),
         ...[...iban, ...quotedAccountIds].filter(isUsualAmount),
         ...listAccountIds(ownInvoices).filter(

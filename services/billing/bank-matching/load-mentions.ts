@@ -76,12 +76,12 @@ export async function loadMentions(
       );
       const mentions = findMentions(credit, {
         invoices: byReference,
-        neighbours: neighbourIds,
+        otherBuildingIds: neighbourIds,
         accountIds,
       });
       const quotedAccountIds = listOwnQuotedIds(credit);
       const mentionsOtherBuilding =
-        mentions.isElsewhere ||
+        mentions.mentionsOtherBuilding ||
         listQuotedAccounts(credit).length > quotedAccountIds.length;
       return [
         credit._id,

@@ -89,9 +89,10 @@ async function bookCredit(
   mentions: Mentions,
 ): Promise<void> {
   const { booker, settings } = batch;
-  const { book: accountBook } = booker;
+  const { accountBook } = booker;
   const { _id, amount, currency, held } = credit;
-  if (held || mentions.isElsewhere) return booker.leaveOpen(_id, held ?? "elsewhere");
+  if (held || mentions.mentionsOtherBuilding)
+    return booker.leaveOpen(_id, held ?? "elsewhere");
   const namedInvoices = mentions.ownInvoices.map((invoice) =>
     accountBook.getDebt(invoice._id),
   );
@@ -101,7 +102,8 @@ async function bookCredit(
   const evidence = batch.collectEvidence(credit, mentions);
   const matchResult = identifyPayer(evidence);
   if (matchResult === "conflict") return booker.leaveOpen(_id, matchResult);
-  const candidateIds = matchResult === "unknown" ? evidence.iban : matchResult.accountIds;
+  const candidateIds =
+    matchResult === "unknown" ? evidence.byIban : matchResult.accountIds;
   if (candidateIds.some((id) => !accountBook.accounts.find(id)))
     return booker.leaveOpen(_id, "elsewhere");
   if (matchResult === "unknown")
@@ -165,7 +167,7 @@ export async function matchBatch(
   if (!newTransfers[0]) return false;
   const settings = await findSettings(tx, newTransfers[0].buildingId);
   const booker = new TransferBooker(tx);
-  const { book: accountBook } = booker;
+  const { accountBook } = booker;
   booker.transfers.load(newTransfers);
   const otherBuildings = await loadBuildingsWithSameIban(tx, settings);
   const getUnbookedAmount = await loadUnbookedAmounts(tx, otherBuildings, newTransfers);

@@ -73,7 +73,7 @@ export interface Mentions {
    */
   quotedAccountIds?: string[];
   /** True if the text mentions an invoice or a payer account that belongs to another building. */
-  isElsewhere: boolean;
+  mentionsOtherBuilding: boolean;
   /** The ids of the payer accounts that have the sender's IBAN, in all buildings that share the bank account. */
   accountIds: readonly string[];
 }
@@ -85,7 +85,7 @@ export interface MentionLookup {
    */
   invoices: ReadonlyMap<string, readonly InvoiceDoc[]>;
   /** The ids of the other buildings that share this bank account. */
-  neighbours: readonly string[];
+  otherBuildingIds: readonly string[];
   /** The ids of the payer accounts that have the sender's IBAN. */
   accountIds: readonly string[];
 }
@@ -116,7 +116,7 @@ function narrowCandidates(
 
 export function findMentions(transfer: TransferDoc, lookup: MentionLookup): Mentions {
   const { buildingId, text } = transfer;
-  const { invoices, neighbours: otherBuildingIds, accountIds } = lookup;
+  const { invoices, otherBuildingIds, accountIds } = lookup;
   const references = dropOverlappingReferences(
     listReferences(transfer).filter((reference) => invoices.has(reference)),
     text,
@@ -151,7 +151,7 @@ export function findMentions(transfer: TransferDoc, lookup: MentionLookup): Ment
     ownInvoices: [...ownInvoices],
     referencedInvoices,
     joinedInvoices,
-    isElsewhere: mentionsOtherBuilding,
+    mentionsOtherBuilding,
     accountIds,
   };
 }

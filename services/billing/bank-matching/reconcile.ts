@@ -56,7 +56,7 @@ export interface StatementChain {
   opening: DaySum | undefined;
   bankDays: BankDay[];
   transfers: DaySum[];
-  breaks: Difference[];
+  mismatches: Difference[];
 }
 
 /**
@@ -95,7 +95,7 @@ export async function loadStatementChain(
     opening,
     bankDays,
     transfers,
-    breaks: findBalanceMismatches(bankDays, transfers, opening),
+    mismatches: findBalanceMismatches(bankDays, transfers, opening),
   };
 }
 
@@ -107,7 +107,7 @@ export async function checkBalanceContinuity(
 ): Promise<Difference[]> {
   const [first, last] = [bankDays[0], bankDays.at(-1)];
   if (!first || !last) return [];
-  const { breaks: mismatches } = await loadStatementChain(tx, buildingId, {
+  const { mismatches } = await loadStatementChain(tx, buildingId, {
     bankDays,
     fresh: newTransfers,
   });
@@ -121,7 +121,7 @@ export async function checkBalanceContinuity(
  * balance before it, with that balance's day.
  */
 function findBalance(
-  { bankDays, breaks: mismatches, transfers, opening }: StatementChain,
+  { bankDays, mismatches, transfers, opening }: StatementChain,
   endDay: string,
 ): DaySum | undefined {
   const previousDay = bankDays.findLast(({ day }) => day <= endDay);
@@ -172,7 +172,7 @@ export async function reconcile(
     closedBreaks: closedPeriodMismatches = [],
     openBreaks: openPeriodMismatches = [],
   } = Object.groupBy(
-    chain.breaks.filter(
+    chain.mismatches.filter(
       ({ from, to }) => to <= endDay || (from !== null && from < endDay),
     ),
     ({ to }) => (to <= closedUntil ? "closedBreaks" : "openBreaks"),

@@ -50,7 +50,7 @@ const UNDECIDED_FIELDS = {
  * entries together.
  */
 export class TransferBooker {
-  readonly book: AccountBook;
+  readonly accountBook: AccountBook;
   readonly transfers = new DocumentCache<TransferDoc>();
   readonly #tx: Tx<"billing">;
   readonly #newTransferEntries: Entry[] = [];
@@ -68,14 +68,14 @@ export class TransferBooker {
 
   constructor(tx: Tx<"billing">) {
     this.#tx = tx;
-    this.book = new AccountBook(tx.now);
+    this.accountBook = new AccountBook(tx.now);
   }
 
-  static async release(tx: Tx<"billing">, id: string): Promise<TransferDoc> {
+  static async undoAndSave(tx: Tx<"billing">, id: string): Promise<TransferDoc> {
     const booker = new TransferBooker(tx);
     await loadInto(tx, transfers, booker.transfers, { _id: id });
     const { doubt, amount } = booker.transfers.get(id);
-    await booker.release(id);
+    await booker.undoDecision(id);
     if (doubt?.reason === "booked_twice" && amount > 0)
       await booker.#ignoreIfBookedElsewhere(id);
     await booker.save();
@@ -103,7 +103,10 @@ export class TransferBooker {
     const previousTransfer = this.transfers.get(id);
     if (!this.#previousBookedAmounts.has(id))
       this.#previousBookedAmounts.set(id, getBookedAmount(previousTransfer));
-    const revision = { version: previousTransfer.version + 1, updatedAt: this.book.now };
+    const revision = {
+      version: previousTransfer.version + 1,
+      updatedAt: this.accountBook.now,
+    };
     const transfer = this.transfers.put({
       ...previousTransfer,
       ...(previousTransfer.doubt && { doubt: null }),
@@ -144,7 +147,7 @@ export class TransferBooker {
    * invoices of the parts must already be loaded into `accountBook`.
    */
   assign(id: string, parts: readonly TransferPart[], isSure = true): void {
-    const { book: accountBook } = this;
+    const { accountBook } = this;
     const transfer = this.#updateTransfer(id, {
       status: "matched",
       invoiceId: parts.flatMap(({ invoiceIds }) => invoiceIds)[0] ?? null,
@@ -189,7 +192,7 @@ export class TransferBooker {
    * the ledger's bank account, so the transfer's own posting is reversed to avoid counting the money twice.
    */
   async confirm(id: string, recordedPayments: readonly RecordedPayment[]): Promise<void> {
-    const { book: accountBook } = this;
+    const { accountBook } = this;
     const confirmedIds = recordedPayments.map((payment) => payment.id);
     const parts = recordedPayments.flatMap(({ accountId, amount }) =>
       accountId ? { accountId, amount: Math.abs(amount) } : [],
@@ -228,7 +231,7 @@ export class TransferBooker {
    * are open again. If the debit is larger than the credit, the difference is booked as a bank fee.
    */
   async bookReturn(debitId: string, creditId: string): Promise<void> {
-    const { book: accountBook, transfers } = this;
+    const { accountBook, transfers } = this;
     const items = await this.#loadTransferItems(creditId);
     const fee = computeReturnFee(transfers.get(debitId), transfers.get(creditId));
     this.#updateTransfer(creditId, {
@@ -261,12 +264,12 @@ export class TransferBooker {
    * Undoes the decision about a transfer, which becomes open again. For a returned credit or the debit that reversed
    * it, both transfers become open.
    */
-  async release(id: string): Promise<void> {
-    const { book: accountBook } = this;
+  async undoDecision(id: string): Promise<void> {
+    const { accountBook } = this;
     const { pairId, confirms = [], amount, isCash } = this.transfers.get(id);
     if (pairId) {
       await this.#undoReturn(id, pairId);
-      return this.release(amount > 0 ? id : pairId);
+      return this.undoDecision(amount > 0 ? id : pairId);
     }
     const items = await this.#loadTransferItems(id);
     const transfer = this.#updateTransfer(id, {
@@ -298,8 +301,11 @@ export class TransferBooker {
     }
     for (const item of await this.#loadTransferItems(id))
       if (!item.isManual)
-        this.book.items.put({ ...item, withdrawn: { transferId: id, statementId } });
-    await this.release(id);
+        this.accountBook.items.put({
+          ...item,
+          withdrawn: { transferId: id, statementId },
+        });
+    await this.undoDecision(id);
     this.#addPosting(this.transfers.get(id), "withdrawn", bank, amount);
   }
 
@@ -308,7 +314,7 @@ export class TransferBooker {
    * @throws BookedElsewhereError if another building with the same bank account has booked the same money
    */
   async save(): Promise<void> {
-    const { book: accountBook, transfers: loadedTransfers } = this;
+    const { accountBook, transfers: loadedTransfers } = this;
     await this.#updateOtherBuildings();
     await commitAccountBook(this.#tx, accountBook);
     const allocationsByItem = Map.groupBy(
@@ -389,7 +395,7 @@ export class TransferBooker {
    * invoices again.
    */
   async #undoReturn(id: string, pairId: string): Promise<void> {
-    const [tx, { book: accountBook, transfers: loadedTransfers }] = [this.#tx, this];
+    const [tx, { accountBook, transfers: loadedTransfers }] = [this.#tx, this];
     await loadInto(tx, transfers, loadedTransfers, { _id: pairId });
     const [debitId, creditId] =
       loadedTransfers.get(id).amount < 0 ? [id, pairId] : [pairId, id];
@@ -443,7 +449,7 @@ export class TransferBooker {
    * allocations.
    */
   async #loadTransferItems(transferId: string): Promise<ItemDoc[]> {
-    const [tx, { book: accountBook }] = [this.#tx, this];
+    const [tx, { accountBook }] = [this.#tx, this];
     const { invoiceId, parts, status } = this.transfers.get(transferId);
     if (status !== "matched") return [];
     if (invoiceId && !parts) {
@@ -472,7 +478,7 @@ export class TransferBooker {
     item: ItemDoc,
     index: number,
   ): void {
-    const { book: accountBook } = this;
+    const { accountBook } = this;
     const { subject } =
       accountBook.invoices.find(
         accountBook.listAllocations(item._id).at(-1)?.target.id ?? "",
@@ -493,7 +499,7 @@ export class TransferBooker {
     account: DecisionPosting["account"];
     name: string;
   } {
-    const payer = this.book.accounts.get(accountId);
+    const payer = this.accountBook.accounts.get(accountId);
     return { account: getReceivableAccount(payer), name: payer.name };
   }
 }

@@ -151,7 +151,7 @@ export async function reverseManualItem(
   if (!storedItem.isManual) throw new NotManualError();
   if (getNetAmount(storedItem) === 0 && !storedItem.recovered && !storedItem.suspended)
     throw new ReceiptReversedError();
-  if (transferId) await TransferBooker.release(tx, transferId);
+  if (transferId) await TransferBooker.undoAndSave(tx, transferId);
   const accountBook = new AccountBook(tx.now);
   await loadItems(tx, accountBook, { _id });
   await loadAccounts(tx, accountBook, [accountId]);

@@ -32,7 +32,7 @@ async function loadBankState(
     opening,
     bankDays,
     transfers: dailySums,
-    breaks: balanceMismatches,
+    mismatches: balanceMismatches,
   } = await loadStatementChain(tx, buildingId);
   const lastDays = [bankDays.at(-1), dailySums.at(-1)].flatMap(
     (daySum) => daySum?.day ?? [],

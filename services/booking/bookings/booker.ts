@@ -25,7 +25,7 @@ export async function resolveBooker(
   if (userId !== undefined && userId !== actor.userId)
     return resolveResidentBooker({ actor, call }, buildingId, userId);
   const booker = toBooker(actor, buildingId);
-  if (booker.staff || booker.unitId === null) return booker;
+  if (booker.isStaff || booker.unitId === null) return booker;
   // Ask the residency service whether the caller still lives there. The memberships in `actor` are a copy, which may
   // not yet show that the caller has moved out.
   const { unitIds } = await call("residency.homes", { userId: actor.userId, buildingId });
@@ -46,5 +46,5 @@ async function resolveResidentBooker(
   const { unitIds } = await call("residency.homes", { userId, buildingId });
   const [unitId] = unitIds;
   if (unitId === undefined) throw new NotAResidentError();
-  return { userId, unitId, staff: false, approved: true, bookedBy: actor.userId };
+  return { userId, unitId, isStaff: false, isPreApproved: true, bookedBy: actor.userId };
 }

@@ -31,7 +31,7 @@ export async function makeBooking(
     ...newBooking(id, resource, booker, span, tx.now),
     ...(seriesId !== undefined && { seriesId }),
   };
-  const countsForQuota = resource.quotaPerWeek !== null && !booker.staff;
+  const countsForQuota = resource.quotaPerWeek !== null && !booker.isStaff;
   const booking: BookingDoc = {
     ...draft,
     ...(countsForQuota && { quota: await findFreeQuotaKey(tx, resource, draft) }),

@@ -42,7 +42,7 @@ export const onPayment = {
     const before = await findSubjectBooking(tx, payload.subject);
     const result = before && applyPayment(before, payload.paymentId, tx.now);
     if (!result) return;
-    if (!result.late) return saveStatusChange(tx, before, result.booking);
+    if (!result.isLate) return saveStatusChange(tx, before, result.booking);
     await saveBooking(tx, result.booking);
     publishRefundDue(tx, result.booking, result.reason, true);
   },

@@ -206,7 +206,7 @@ function createSlotEvaluator(
 }
 
 interface Occupancy {
-  first: number;
+  firstInterval: number;
   /**
    * The number of bookings in each five-minute interval. Intervals are numbered from 1970, and index 0 is the interval
    * `firstInterval`.
@@ -234,11 +234,11 @@ function countOccupancy(
   }
   for (let interval = 1; interval < counts.length; interval++)
     counts[interval] = (counts[interval] ?? 0) + (counts[interval - 1] ?? 0);
-  return { first: firstInterval, counts };
+  return { firstInterval, counts };
 }
 
 function findPeakOccupancy(
-  { first: firstInterval, counts }: Occupancy,
+  { firstInterval, counts }: Occupancy,
   from: number,
   to: number,
 ): number {

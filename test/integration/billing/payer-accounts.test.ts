@@ -145,7 +145,7 @@ describe("random payment histories", () => {
               .toArray();
             const transfer = bookedTransfers[pick % bookedTransfers.length];
             if (transfer)
-              await transact((tx) => TransferBooker.release(tx, transfer._id));
+              await transact((tx) => TransferBooker.undoAndSave(tx, transfer._id));
           },
         }[what]();
       }
@@ -276,7 +276,7 @@ describe("migration of an earlier release's billing data", () => {
     const [next] = await charge([numbered("Bea", 200, "A1")]);
     expect(next).toMatchObject({ status: "paid", previousBalance: 500 });
     // The earlier release posted this transfer through the account `unallocated`, which results in the same balances.
-    await transact((tx) => TransferBooker.release(tx, transferId));
+    await transact((tx) => TransferBooker.undoAndSave(tx, transferId));
     expect(await balances()).toEqual([
       ["Bea", [], 1_000, 0, 0],
       ["Sam", [], 550, 0, 0],

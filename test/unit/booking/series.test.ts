@@ -31,7 +31,7 @@ import { codeOf } from "../../support/code-of.ts";
 
 const HOUR = 3_600_000;
 const now = new Date("2027-03-01T09:00:00Z");
-const ann: Booker = { userId: "ann", unitId: "A1", staff: false, approved: false };
+const ann: Booker = { userId: "ann", unitId: "A1", isStaff: false, isPreApproved: false };
 const span = (from: string, to: string) => ({ from: new Date(from), to: new Date(to) });
 
 describe("recurring bookings", () => {

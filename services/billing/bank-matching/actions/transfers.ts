@@ -108,7 +108,7 @@ async function applyDecision(
  */
 async function loadPayableInvoice(
   tx: Tx<"billing">,
-  { book: accountBook }: TransferBooker,
+  { accountBook }: TransferBooker,
   transfer: TransferDoc,
   { id, actor }: Omit<ManagedChange, "ifMatch">,
 ): Promise<string> {
@@ -130,7 +130,7 @@ export const matchTransfer = implement(
   ({ params: { id, invoiceId }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
       applyDecision(tx, "match", { id, actor, ifMatch }, async (booker, transfer) => {
-        const { book: accountBook } = booker;
+        const { accountBook } = booker;
         const accountId = await loadPayableInvoice(tx, booker, transfer, {
           id: invoiceId,
           actor,
@@ -170,7 +170,7 @@ async function checkPart(
   transfer: TransferDoc,
   { accountId, invoiceIds, actor }: TransferPart & Pick<ManagedChange, "actor">,
 ): Promise<void> {
-  if (booker.book.accounts.find(accountId)?.buildingId !== transfer.buildingId)
+  if (booker.accountBook.accounts.find(accountId)?.buildingId !== transfer.buildingId)
     throw new NotFoundError("The account");
   for (const id of invoiceIds)
     if ((await loadPayableInvoice(tx, booker, transfer, { id, actor })) !== accountId)
@@ -192,7 +192,7 @@ export const assignTransfer = implement(
           throw new TransferAmountError("the parts add up to more than the transfer");
         await loadAccounts(
           tx,
-          booker.book,
+          booker.accountBook,
           parts.map(({ accountId }) => accountId),
         );
         for (const part of parts)
@@ -210,7 +210,7 @@ export const confirmTransfer = implement(
         const settings = await findSettings(tx, transfer.buildingId);
         const nearbyPayments = filterNearbyPayments(
           transfer,
-          await loadRecordedPayments(tx, booker.book, settings, [transfer]),
+          await loadRecordedPayments(tx, booker.accountBook, settings, [transfer]),
         );
         const chosenPayments = nearbyPayments.filter((payment) =>
           recordedIds.includes(payment.id),
@@ -285,7 +285,7 @@ export const releaseTransfer = implement(
     store.inTransaction(async (tx) => {
       const { status } = await loadManagedTransfer(tx, { id, actor, ifMatch });
       if (status === "new" || status === "open") throw new TransferOpenError();
-      const transfer = await TransferBooker.release(tx, id);
+      const transfer = await TransferBooker.undoAndSave(tx, id);
       publishDecision(tx, transfer, "release");
       return viewTransfer(transfer);
     }),

@@ -41,7 +41,7 @@ export const confirmPayment = implement(
     const provider = payment.provider
       ? deps.providerOf(payment.provider.name)
       : deps.provider();
-    const { providerRef, remote: remotePayment } = await startAtProvider(
+    const { providerRef, remotePayment } = await startAtProvider(
       store.db,
       provider,
       payment,
@@ -78,12 +78,12 @@ async function startAtProvider(
   db: Db,
   provider: PaymentProvider,
   payment: PaymentDoc,
-): Promise<{ providerRef: ProviderRef; remote: RemotePayment }> {
+): Promise<{ providerRef: ProviderRef; remotePayment: RemotePayment }> {
   const { _id: paymentId, provider: providerRef, amount, currency, subject } = payment;
   if (providerRef)
     return {
       providerRef,
-      remote: await provider.read(providerRef.ref, providerRef.account),
+      remotePayment: await provider.read(providerRef.ref, providerRef.account),
     };
   const account = await findReceivingAccount(db, provider.name, payment);
   const canWait = payment.expiresAt === null;
@@ -96,7 +96,7 @@ async function startAtProvider(
       ref: remotePayment.ref,
       ...(account && { account }),
     },
-    remote: remotePayment,
+    remotePayment,
   };
 }
 

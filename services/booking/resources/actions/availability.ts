@@ -78,7 +78,7 @@ async function loadQuotaCheck(
 ) {
   const { quotaPerWeek } = resource;
   const booker = toBooker(actor, resource.buildingId);
-  const isExempt = movedBooking ? movedBooking.quota === undefined : booker.staff;
+  const isExempt = movedBooking ? movedBooking.quota === undefined : booker.isStaff;
   if (quotaPerWeek === null || isExempt) return () => false;
   const getQuotaPrefix = (time: number): string =>
     computeQuotaWeek(resource, movedBooking ?? booker, new Date(time)).prefix;

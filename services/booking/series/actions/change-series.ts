@@ -50,7 +50,7 @@ export const getSeries = implement("booking.getSeries", async (context) => {
 
 interface SeriesChange {
   isAllowed: (booking: BookingDoc) => boolean;
-  applies: (booking: BookingDoc, now: Date) => boolean;
+  appliesTo: (booking: BookingDoc, now: Date) => boolean;
   decide: (booking: BookingDoc, now: Date) => BookingDoc;
 }
 type Context = Pick<
@@ -67,7 +67,7 @@ type Context = Pick<
  */
 async function changeSeries(
   context: Context,
-  { isAllowed, applies: appliesTo, decide }: SeriesChange,
+  { isAllowed, appliesTo, decide }: SeriesChange,
 ) {
   const { params, actor, store } = context;
   const { id } = params;
@@ -100,7 +100,7 @@ async function changeSeries(
 export const cancelSeries = implement("booking.cancelSeries", (context) =>
   changeSeries(context, {
     isAllowed: (booking) => canSee(context.actor, booking),
-    applies: ({ status, from }, now) => ACTIVE_STATUSES.includes(status) && from > now,
+    appliesTo: ({ status, from }, now) => ACTIVE_STATUSES.includes(status) && from > now,
     decide: (booking, now) => cancel(booking, context.actor, context.params.reason, now),
   }),
 );
@@ -108,7 +108,7 @@ export const cancelSeries = implement("booking.cancelSeries", (context) =>
 export const approveSeries = implement("booking.approveSeries", (context) =>
   changeSeries(context, {
     isAllowed: ({ buildingId }) => isManagerOf(context.actor, buildingId),
-    applies: ({ status }) => status === "pending_approval",
+    appliesTo: ({ status }) => status === "pending_approval",
     decide: (booking, now) => decideApproval(booking, "confirmed", null, now),
   }),
 );
