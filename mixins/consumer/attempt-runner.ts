@@ -44,7 +44,7 @@ export interface AttemptRunnerOptions {
   ack: (delivery: Delivery) => void;
   isOrdered: boolean;
   /** Puts the message back into the consumer's in-memory buffer, to be tried again after this many seconds. */
-  hold: (item: WorkItem, seconds: number) => void;
+  delayInMemory: (item: WorkItem, seconds: number) => void;
 }
 
 type StepOfKind<K extends DeliveryStep["do"]> = Extract<DeliveryStep, { do: K }>;
@@ -138,13 +138,13 @@ export class AttemptRunner {
   }
 
   /** Copies an invalid message to the dead letter queue, and then acknowledges the original. */
-  async refuse(delivery: Delivery, refusal: Refusal): Promise<void> {
+  async deadLetterInvalid(delivery: Delivery, refusal: Refusal): Promise<void> {
     const { context, logger, router, meter, ack } = this.#options;
     const { code, eventType = "a message", eventId = "" } = refusal;
     logger.warn(
       `${context.service}: refused ${eventType} ${eventId} (${code}); dead letter.`,
     );
-    await router.refuse(delivery.message, refusal, context.backbone.clock());
+    await router.deadLetterInvalid(delivery.message, refusal, context.backbone.clock());
     meter.count("refused");
     ack(delivery);
   }
@@ -252,7 +252,7 @@ export class AttemptRunner {
   }
 
   #delayInMemory(item: WorkItem, { seconds, state }: StepOfKind<"hold">): void {
-    const { context, meter, hold: delayInMemory } = this.#options;
+    const { context, meter, delayInMemory } = this.#options;
     Object.assign(item.state, state);
     if (state.attempts) {
       item.state.firstFailedAt ??= context.backbone.clock().toISOString();

@@ -149,7 +149,7 @@ export class Consumer implements Worker {
       meter: this.#meter,
       ack: (delivery) => this.#subscription.ack(delivery),
       isOrdered: this.#isOrdered,
-      hold: (item, seconds) => this.#delayInMemory(item, seconds),
+      delayInMemory: (item, seconds) => this.#delayInMemory(item, seconds),
     });
     this.#subscription = new Subscription({
       connection: consumerConnection,
@@ -503,7 +503,7 @@ export class Consumer implements Worker {
 
   async #deadLetterInvalid(delivery: Delivery, refusal: Refusal): Promise<void> {
     try {
-      await this.#attemptRunner.refuse(delivery, refusal);
+      await this.#attemptRunner.deadLetterInvalid(delivery, refusal);
     } catch (error) {
       // The rejected message is requeued. RabbitMQ dead-letters it when it reaches the queue's delivery limit.
       this.#subscription.reject(delivery);

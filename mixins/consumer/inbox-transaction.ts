@@ -78,7 +78,7 @@ export function rejectClosedDeadLetters(
       ? {
           eventId: event.eventId,
           episode: state.episode,
-          isCompensated: handler.onDeadLetter !== undefined,
+          hasOnDeadLetter: handler.onDeadLetter !== undefined,
           content: delivery?.message.content,
         }
       : [],

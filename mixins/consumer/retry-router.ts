@@ -69,7 +69,11 @@ export class RetryRouter {
   }
 
   /** Sends a copy of an invalid message to the dead letter queue, and waits for RabbitMQ's confirm. */
-  async refuse(message: ConsumeMessage, refusal: Refusal, now: Date): Promise<void> {
+  async deadLetterInvalid(
+    message: ConsumeMessage,
+    refusal: Refusal,
+    now: Date,
+  ): Promise<void> {
     const { code, message: text } = refusal;
     const failure = {
       consumer: this.#service,

@@ -9,7 +9,7 @@ export type ArchiveDecision =
    * The message is not stored. The reason is `done` if the consumer has handled the event, and `known` if the archive
    * already has this failure or a later one.
    */
-  | { kind: "drop"; because: "done" | "known" };
+  | { kind: "drop"; reason: "done" | "known" };
 
 /**
  * The fields that describe a dead letter's body. The caller computes them, because a large body is stored separately in
@@ -31,7 +31,7 @@ export function decideArchiving(
   now: Date,
   isCorrected = false,
 ): ArchiveDecision {
-  if (isHandled) return { kind: "drop", because: "done" };
+  if (isHandled) return { kind: "drop", reason: "done" };
   if (!storedDeadLetter)
     return {
       kind: "insert",
@@ -45,7 +45,7 @@ export function decideArchiving(
   // each replay by an operator. A second copy arrives if the message was duplicated, or if the process crashed between
   // storing and acknowledging it.
   if (!isReplay && !isCorrected && incoming.episode <= storedDeadLetter.episode)
-    return { kind: "drop", because: "known" };
+    return { kind: "drop", reason: "known" };
   return {
     kind: "reopen",
     document: buildReopenedDeadLetter(storedDeadLetter, incoming, storedBody, now),

@@ -43,7 +43,7 @@ interface IncomingEvent {
   readonly eventId: string;
   readonly episode: number;
   /** Whether the event's handler has an `onDeadLetter` function. */
-  readonly isCompensated: boolean;
+  readonly hasOnDeadLetter: boolean;
   readonly content?: Buffer | undefined;
 }
 
@@ -76,7 +76,7 @@ export async function rejectIfClosed(
 ): Promise<void> {
   if (events.length === 0) return;
   if (
-    !events.some((event) => event.isCompensated) &&
+    !events.some((event) => event.hasOnDeadLetter) &&
     (await isArchiveEmpty(db, consumer))
   )
     return;

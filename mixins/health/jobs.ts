@@ -46,7 +46,7 @@ export interface JobCheckInput {
    */
   hasUnreportingNode: boolean;
   /** The job types that an operator has paused, under the names that are stored in the jobs. */
-  paused: readonly string[];
+  pausedKinds: readonly string[];
   schedules: readonly StoredSchedule[];
   /** The current time according to the application's clock, which also decides when jobs are due. */
   now: Date;
@@ -73,15 +73,7 @@ interface LaneJobCounts {
 }
 
 export async function findJobSymptoms(input: JobCheckInput): Promise<Finding[]> {
-  const {
-    db,
-    subject,
-    runners,
-    hasUnreportingNode,
-    paused: pausedKinds,
-    schedules,
-    now,
-  } = input;
+  const { db, subject, runners, hasUnreportingNode, pausedKinds, schedules, now } = input;
   const findings = hasUnreportingNode
     ? []
     : await findUnclaimedJobSymptoms(
@@ -140,10 +132,10 @@ function findFailedScheduleSymptoms({
  */
 interface JobTypeState {
   kind: string;
-  unthrottledLanes: readonly (LaneJobCounts & { isLimited: boolean })[];
+  unthrottledLanes: readonly (LaneJobCounts & { isRateLimited: boolean })[];
   completions: readonly { count: number; at: Date }[];
   /** Returns whether a job that became due at this time has waited unusually long, by default more than 50 seconds. */
-  isOld: (time: Date | null) => boolean;
+  isOverdue: (time: Date | null) => boolean;
 }
 
 function findKindSymptoms(
@@ -174,9 +166,9 @@ function findKindSymptoms(
   );
   const unthrottledLanes = lanes
     .filter((lane) => !throttledLanes.includes(lane))
-    .map((lane) => ({ ...lane, isLimited: isListedAs("limited", lane) }));
+    .map((lane) => ({ ...lane, isRateLimited: isListedAs("limited", lane) }));
   const lanesAtLimit = unthrottledLanes.filter(
-    (lane) => lane.isLimited && isOverdue(lane.oldest),
+    (lane) => lane.isRateLimited && isOverdue(lane.oldest),
   );
   const rateLimitedCount = sum(
     [...throttledLanes, ...lanesAtLimit],
@@ -186,7 +178,7 @@ function findKindSymptoms(
     formatWaiting(rateLimitedCount, kind),
     throttledLanes.length > 0,
   );
-  const state = { kind, unthrottledLanes, completions, isOld: isOverdue };
+  const state = { kind, unthrottledLanes, completions, isOverdue };
   return [
     ...(rateLimitedCount > 0
       ? [{ subject, source: `${kind} limit`, ...limitSymptom }]
@@ -198,7 +190,7 @@ function findKindSymptoms(
 
 function findGrowthSymptoms(
   { subject, measure }: JobCheckInput,
-  { kind, unthrottledLanes, completions, isOld: isOverdue }: JobTypeState,
+  { kind, unthrottledLanes, completions, isOverdue }: JobTypeState,
 ): Symptom[] {
   const hasGrown = (series: string, size: number): boolean =>
     measure(`${subject} ${kind} ${series}`, size) === "growing";
@@ -208,7 +200,7 @@ function findGrowthSymptoms(
   // as `waiting`. If they fail quickly, none is waiting, but the failed jobs accumulate as `failing` until their
   // retries are due.
   const backlog = sum(unthrottledLanes, (lane) =>
-    Math.max(lane.failing, lane.isLimited ? 0 : lane.waiting),
+    Math.max(lane.failing, lane.isRateLimited ? 0 : lane.waiting),
   );
   const areJobsEnding = hasGrown("ended", endedCount);
   const isGrowing = hasGrown("waiting", waitingCount);
@@ -221,7 +213,7 @@ function findGrowthSymptoms(
   if (
     isGrowing &&
     areJobsEnding &&
-    unthrottledLanes.some((lane) => !lane.isLimited && isOverdue(lane.oldest))
+    unthrottledLanes.some((lane) => !lane.isRateLimited && isOverdue(lane.oldest))
   )
     return [{ ...symptomBase, ...describeGrowth(formatWaiting(waitingCount, kind)) }];
   const isFailing = unthrottledLanes.some(
@@ -234,7 +226,7 @@ function findGrowthSymptoms(
 
 function findStallSymptoms(
   subject: string,
-  { kind, unthrottledLanes, completions, isOld: isOverdue }: JobTypeState,
+  { kind, unthrottledLanes, completions, isOverdue }: JobTypeState,
   allCounts: readonly LaneJobCounts[],
 ): Symptom[] {
   const waitingLanes = unthrottledLanes.filter((lane) => lane.waiting > 0);
@@ -251,7 +243,7 @@ function findStallSymptoms(
   // overdue is also outdated if jobs are running again after an outage, or if only a rate limit keeps them from
   // running.
   const causeCode = unthrottledLanes.find(
-    ({ cause, running, isLimited: isRateLimited }) =>
+    ({ cause, running, isRateLimited }) =>
       cause &&
       completions.every(({ at }) => at <= cause.at) &&
       (!isOverdue(cause.dueAt) ||

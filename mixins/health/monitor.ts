@@ -277,7 +277,7 @@ export class ProgressMonitor {
         hasUnreportingNode: services.some(
           (service) => listUnreportingNodes(this.#broker, reports, service).length > 0,
         ),
-        paused: await listStoredKinds(
+        pausedKinds: await listStoredKinds(
           db,
           activePauses.filter(({ service, kind }) => kind && services.includes(service)),
         ),

@@ -58,7 +58,7 @@ export const isSymptom = (finding: Finding): finding is Symptom => "code" in fin
 interface TrackedSymptom {
   problem: Problem;
   source?: string;
-  since: number;
+  unchangedSince: number;
   progressMarker?: string | undefined;
   isReported: boolean;
 }
@@ -86,7 +86,7 @@ export class SymptomTracker {
     for (const problem of previousProblems)
       this.#trackedSymptoms.set(toProblemKey(problem), {
         problem,
-        since: Number.MIN_SAFE_INTEGER,
+        unchangedSince: Number.MIN_SAFE_INTEGER,
         isReported: true,
       });
   }
@@ -116,16 +116,16 @@ export class SymptomTracker {
       } = symptom;
       const key = toProblemKey(problem);
       const previousSymptom = this.#trackedSymptoms.get(`${key} ${source}`);
-      const initialSince = this.#trackedSymptoms.get(key)?.since ?? now;
+      const initialSince = this.#trackedSymptoms.get(key)?.unchangedSince ?? now;
       const unchangedSince =
         previousSymptom && previousSymptom.progressMarker === progressMarker
-          ? previousSymptom.since
+          ? previousSymptom.unchangedSince
           : initialSince;
       const isReported = now - unchangedSince >= gracePeriods;
       trackedSymptoms.set(`${key} ${source}`, {
         problem,
         source,
-        since: unchangedSince,
+        unchangedSince,
         progressMarker,
         isReported,
       });

@@ -57,7 +57,7 @@ export class HintedRowPublisher {
    * it. A row normally arrives twice, in either order: from the change stream, and in a message from the node that
    * committed it.
    */
-  claim(id: string): boolean {
+  markSeen(id: string): boolean {
     if (this.#recentRowIds.delete(id) || this.#olderRowIds.delete(id)) return false;
     if (this.#recentRowIds.size >= MIN_REMEMBERED_IDS)
       [this.#olderRowIds, this.#recentRowIds] = [this.#recentRowIds, new Set()];
@@ -72,7 +72,7 @@ export class HintedRowPublisher {
       while (ids.length > 0)
         for (const row of await this.#loadRows(database, ids.splice(0, ROWS_PER_READ))) {
           if (!(await waitForCapacity(database))) return;
-          if (this.claim(row._id)) publish(database, row);
+          if (this.markSeen(row._id)) publish(database, row);
         }
     } catch {
       // Not logged, because the change stream reader already reports a MongoDB outage, and delivers these rows later.

@@ -173,7 +173,8 @@ export class LeaderTerm {
         shouldContinue: () => this.#isActive,
       }),
     ];
-    if (this.#options.token === undefined) this.#rowPublisher.pipeline.openGap();
+    if (this.#options.token === undefined)
+      this.#rowPublisher.pipeline.holdTokenUntilSweep();
     try {
       await this.#stream.prepare();
       // The sweep (a search for unpublished rows) starts only after the stream's starting point is fixed, so that no
@@ -243,7 +244,7 @@ export class LeaderTerm {
     }
     // Rows from a restored backup are skipped, because most were published already. The sweep, which searches the
     // outboxes for unpublished rows, starts over to find the rest.
-    if (isFromBackup(change)) this.#sweepRange.startOver();
+    if (isFromBackup(change)) this.#sweepRange.requestRescan();
     else if (!row.failed) return this.#onRow(token, ns.db, row);
     this.#rowPublisher.pipeline.skipEvent(token);
   }
@@ -252,7 +253,7 @@ export class LeaderTerm {
     this.#backlog.markActive(database);
     if (this.#rowPublisher.window.isThrottled(database))
       return this.#rowPublisher.pipeline.deferToSweep();
-    const wasAlreadySeen = this.hints?.claim(row._id) === false;
+    const wasAlreadySeen = this.hints?.markSeen(row._id) === false;
     if (wasAlreadySeen && !this.#rowPublisher.pipeline.isInProgress(row._id))
       return this.#rowPublisher.pipeline.skipEvent(token);
     this.#rowPublisher.execute(
@@ -263,8 +264,8 @@ export class LeaderTerm {
   }
 
   async #onPositionLost(): Promise<void> {
-    this.#rowPublisher.pipeline.openGap();
-    this.#sweepRange.startOver();
+    this.#rowPublisher.pipeline.holdTokenUntilSweep();
+    this.#sweepRange.requestRescan();
     await this.#options.lease.forgetToken();
     // A running sweep (the search for unpublished rows) may be waiting for the change stream to deliver its marker row.
     // The restarted stream begins after that row and would never deliver it, so the wait is rejected.

@@ -64,7 +64,7 @@ export class PublishPipeline<T> {
    * finished. Call it before the change stream starts without a token, because the stream then skips older rows. It
    * records a gap at the current position, or reuses the last gap if no event was read since.
    */
-  openGap(): void {
+  holdTokenUntilSweep(): void {
     const lastGap = this.#gaps.at(-1);
     const isSameGap = lastGap !== undefined && this.#watermark.isLast(lastGap.entry);
     const entry = isSameGap ? lastGap.entry : this.#watermark.add(undefined);
@@ -83,7 +83,7 @@ export class PublishPipeline<T> {
    */
   deferToSweep(): void {
     const lastGap = this.#gaps.at(-1);
-    if (!lastGap) return this.openGap();
+    if (!lastGap) return this.holdTokenUntilSweep();
     this.#gaps = [...this.#gaps.slice(0, -1), { ...lastGap, isSwept: false }];
   }
 

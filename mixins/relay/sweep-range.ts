@@ -65,7 +65,7 @@ export class SweepRange {
   constructor(horizon: CommitHorizon, monotonicClock: () => number, isResuming: boolean) {
     this.#horizon = horizon;
     this.#monotonicClock = monotonicClock;
-    if (!isResuming) this.startOver();
+    if (!isResuming) this.requestRescan();
   }
 
   /**
@@ -73,7 +73,7 @@ export class SweepRange {
    * when a backup was restored, or when the change stream has lost its position. In both cases, unpublished rows may
    * have appeared before the point at which that scan stopped.
    */
-  startOver(): void {
+  requestRescan(): void {
     this.#rescannedDatabases = new Set();
   }
 

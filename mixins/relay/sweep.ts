@@ -186,7 +186,7 @@ export function* sweep(options: SweepContext): SweepSteps {
       do: "refused keys",
       database,
     })) {
-      const { published: publishedCount, waitMs } = yield* retryRefusedRows(
+      const { publishedCount, waitMs } = yield* retryRefusedRows(
         context,
         database,
         routingKey,
@@ -351,18 +351,18 @@ function* retryRefusedRows(
   context: SweepContext,
   database: string,
   routingKey: string,
-): Generator<SweepStep, { published: number; waitMs?: number }, unknown> {
+): Generator<SweepStep, { publishedCount: number; waitMs?: number }, unknown> {
   const filter = { ...REJECTED_ROWS, "refused.routingKey": routingKey };
   let publishedCount = 0;
   for (let burstRemaining = 0; ; ) {
     const row = yield* runStep<"next">({ do: "next", database, filter });
-    if (!row || !context.shouldContinue()) return { published: publishedCount };
+    if (!row || !context.shouldContinue()) return { publishedCount };
     const isFirst = publishedCount === 0;
     const waitMs = isFirst ? computeWaitMs(row, yield* runStep<"now">({ do: "now" })) : 0;
-    if (waitMs > 0) return { published: publishedCount, waitMs };
+    if (waitMs > 0) return { publishedCount, waitMs };
     const resendResult = yield* resendRow(database, row, burstRemaining-- <= 0);
     if (resendResult === "left")
-      return { published: publishedCount, waitMs: computeNextPauseMs(row, isFirst) };
+      return { publishedCount, waitMs: computeNextPauseMs(row, isFirst) };
     // A row that can't be sent at all does not show whether the full queue has space again. So it doesn't allow the
     // next rows to be sent without waiting for their responses.
     if (resendResult === "given up") continue;

@@ -92,7 +92,7 @@ export class LeaderTerm {
       world.parts.unconfirmed(),
       PUBLISH_WINDOW,
     );
-    if (token === undefined) this.#pipeline.openGap();
+    if (token === undefined) this.#pipeline.holdTokenUntilSweep();
     else this.#openStream(token + 1);
   }
 
@@ -196,8 +196,8 @@ export class LeaderTerm {
   /** Restarts the change stream at the current time, after it has lost its history or can't be resumed. */
   #restartStream(): void {
     const { world, caller, holder, localLease } = this.#options;
-    this.#pipeline.openGap();
-    this.#range.startOver();
+    this.#pipeline.holdTokenUntilSweep();
+    this.#range.requestRescan();
     this.#isStreamOpen = false;
     this.#nextPosition = undefined;
     world.network.request(

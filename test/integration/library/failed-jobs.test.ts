@@ -233,7 +233,9 @@ it("discarding a dead letter takes effect immediately, even on a node that has c
   const otherNodes = ground.client.db(db.databaseName);
   const eventId = newId();
   const receiveCopy = () =>
-    rejectIfClosed(otherNodes, "orders", [{ eventId, episode: 1, isCompensated: false }]);
+    rejectIfClosed(otherNodes, "orders", [
+      { eventId, episode: 1, hasOnDeadLetter: false },
+    ]);
   await receiveCopy();
   const message = { content: Buffer.from(JSON.stringify({ eventId })), properties: {} };
   await archiveBatch({ backbone, db, service: "orders" }, [message]);

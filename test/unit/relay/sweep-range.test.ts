@@ -53,7 +53,7 @@ describe("start position of a sweep (a search for unpublished rows)", () => {
   it("a sweep continues where the last one stopped, unless a full rescan is requested", () => {
     const sweepRange = createRange();
     expect(sweepRange.begin("a", 5n, 1n).after).toBe(5n);
-    sweepRange.startOver();
+    sweepRange.requestRescan();
     const fullScan = sweepRange.begin("a", 5n, 1n);
     expect(fullScan.after).toBe(1n);
     fullScan.done();
@@ -63,7 +63,7 @@ describe("start position of a sweep (a search for unpublished rows)", () => {
   it("a sweep during which the change stream lost its position does not count as the full rescan", () => {
     const sweepRange = createRange();
     const { done } = sweepRange.begin("a", 5n, 1n);
-    sweepRange.startOver();
+    sweepRange.requestRescan();
     done();
     expect(sweepRange.begin("a", 5n, 1n).after).toBe(1n);
   });
