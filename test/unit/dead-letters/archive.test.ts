@@ -194,7 +194,7 @@ describe("archiving a dead letter", () => {
   it("drops the message if its event has already been handled", () => {
     expect(decide(null, read(body, failureHeaders), true)).toEqual({
       kind: "drop",
-      because: "done",
+      reason: "done",
     });
     expect(
       decide(
@@ -204,7 +204,7 @@ describe("archiving a dead letter", () => {
       ),
     ).toEqual({
       kind: "drop",
-      because: "done",
+      reason: "done",
     });
   });
 
@@ -216,7 +216,7 @@ describe("archiving a dead letter", () => {
         decide(storedDeadLetter({ status, episode }), read(body, failureHeaders)),
       ).toEqual({
         kind: "drop",
-        because: "known",
+        reason: "known",
       });
     },
   );
