@@ -154,7 +154,7 @@ export class ReleaseRegistry {
 
   /**
    * Stores which version (release) of each of these services this node runs. Heartbeats keep the releases marked as
-   * running until `removeLocalRelease` or `stop` is called.
+   * running until `leave` or `stop` is called.
    */
   async join(services: readonly Subscriber[]): Promise<void> {
     this.#localReleases = new Map(
