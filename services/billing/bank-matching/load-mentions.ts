@@ -87,7 +87,7 @@ export async function loadMentions(
         credit._id,
         {
           ...mentions,
-          isElsewhere: mentionsOtherBuilding,
+          mentionsOtherBuilding,
           ...(mentions.ownInvoices.length === 0 && { quotedAccountIds }),
         },
       ];
