@@ -213,7 +213,7 @@ describe("matching bank transfers", () => {
         ),
       ),
     );
-    const candidates = { invoices, neighbours: [], accountIds: [] };
+    const candidates = { invoices, otherBuildingIds: [], accountIds: [] };
     const mismatches = allInvoices.filter((invoice) =>
       [`${invoice.reference} 2026`, `${invoice.reference}`.replace(/.{4}/g, "$& ")].some(
         (text) => {

@@ -20,7 +20,7 @@ const span = {
   to: new Date("2027-03-03T10:00:00Z"),
   slots: 1,
 };
-const ann = { userId: "ann", unitId: "unit", staff: false, approved: false };
+const ann = { userId: "ann", unitId: "unit", isStaff: false, isPreApproved: false };
 const unpaidBooking = (rules: object = {}): BookingDoc =>
   newBooking("id", bookable({ price: 500, ...rules }), ann, span, now);
 const paidBooking = (status: BookingStatus): BookingDoc => ({
@@ -32,12 +32,12 @@ const paidBooking = (status: BookingStatus): BookingDoc => ({
 describe("payment of a booking", () => {
   it("a payment confirms the reserved booking, or moves it on to approval if approval is required", () => {
     expect(applyPayment(unpaidBooking(), "p", now)).toMatchObject({
-      late: false,
+      isLate: false,
       booking: { status: "confirmed", paymentId: "p" },
     });
     const result = applyPayment(unpaidBooking({ needsApproval: true }), "p", now);
     expect(result).toMatchObject({
-      late: false,
+      isLate: false,
       booking: { status: "pending_approval" },
     });
   });
@@ -63,13 +63,13 @@ describe("payment of a booking", () => {
     for (const status of ["expired", "cancelled", "rejected"] as const) {
       const lateResult = applyPayment({ ...unpaidBooking(), status }, "p", now);
       expect(lateResult).toMatchObject({
-        late: true,
+        isLate: true,
         booking: { status, paymentId: "p" },
       });
       expect(lateResult && applyPayment(lateResult.booking, "p", now)).toBeUndefined();
     }
     expect(applyPayment(paidBooking("confirmed"), "another", now)).toMatchObject({
-      late: true,
+      isLate: true,
     });
   });
 

@@ -33,7 +33,7 @@ describe("correcting a building's time zone", () => {
       openingHours: ALWAYS_OPEN,
       checkIn: { opensMinutesBefore: 10, closesMinutesAfter: 15 },
     });
-    const booker = { userId: "ann", unitId: "A1", staff: false, approved: false };
+    const booker = { userId: "ann", unitId: "A1", isStaff: false, isPreApproved: false };
     const bookingAt = (from: string, to: string) =>
       newBooking("b", sauna, booker, { ...span(from, to), slots: 1 }, now);
     const toKyiv = (bookedSpan: { from: Date; to: Date }) =>
