@@ -23,7 +23,7 @@ export interface BrokerState {
 export interface StaleTopology {
   /** The bindings that route events to one of our queues, although its service does not subscribe to them. */
   readonly bindings: readonly BindingSpec[];
-  /** The queues of services that consume no events any more. Nobody receives the messages in these queues. */
+  /** The main queues of services that consume no events any more. Nobody receives the messages in these queues. */
   readonly queues: readonly string[];
 }
 
@@ -38,7 +38,7 @@ interface ListedBinding {
  * Reads the bindings of an exchange from RabbitMQ's management API. Call it before loading the services' subscriptions
  * from MongoDB. A starting service stores its subscriptions before it binds its queue, so in this order a new binding
  * never looks stale.
- * @returns undefined if the exchange does not exist
+ * @returns undefined if `api.get` does, which some clients do for the status 404
  */
 export async function readBindings(
   api: ManagementApi,
@@ -78,8 +78,8 @@ export async function readBindings(
 }
 
 /**
- * Returns the bindings and queues that exist in RabbitMQ, but not in the topology. Other applications' queues are
- * ignored.
+ * Returns the bindings of our queues that the topology does not have, and the main queues of removed services that have
+ * no consumers. Other applications' queues are ignored.
  */
 export function findStaleTopology(
   { queues, bindings }: BrokerState,

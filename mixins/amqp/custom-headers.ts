@@ -33,8 +33,9 @@ function findHeaderProblem(name: string, value: unknown): string | undefined {
 }
 
 /**
- * Returns the valid custom headers, or undefined if there are none.
- * @param onRejected is called with the name of each header that is left out, and the reason
+ * Returns the valid custom headers, or undefined if there are none. Headers that are null or undefined are left out
+ * silently.
+ * @param onRejected is called with the name of each invalid or excess header, and the reason
  */
 export function pickCustomHeaders(
   headers: object,

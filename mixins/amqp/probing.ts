@@ -76,8 +76,9 @@ export class OutageProber {
 
   /**
    * Pauses the consumer after an outage has made these deliveries fail. The first delivery is kept and retried to test
-   * whether the outage is over. The others are requeued.
-   * @returns true if the consumer is now paused, in which case the caller must call `run` to start the retries
+   * whether the outage is over. The others are requeued. If the consumer is already paused or stopped, all are
+   * requeued.
+   * @returns true if this call has paused the consumer, in which case the caller must call `run` to start the retries
    */
   async begin([
     firstDelivery,

@@ -26,7 +26,10 @@ export interface SubscriptionOptions {
   queue: string;
   logger: { warn(message: string): void };
   onDelivery: (delivery: Delivery) => void;
-  /** Called when the channel has closed. RabbitMQ then redelivers the channel's unacknowledged messages. */
+  /**
+   * Called when the channel has closed, unless the method `close` has closed it. RabbitMQ then redelivers the channel's
+   * unacknowledged messages.
+   */
   onLost?: () => void;
 }
 
@@ -150,8 +153,8 @@ export class Subscription {
   }
 
   /**
-   * Schedules the next attempt to subscribe: immediately after a stable subscription, and otherwise after a growing
-   * pause. It does nothing if an attempt is already scheduled, because one closed channel can cause several errors.
+   * Schedules the next attempt to subscribe: immediately after the first failure, and after a growing pause if failures
+   * repeat. It does nothing if an attempt is already scheduled, because one closed channel can cause several errors.
    */
   #scheduleRetry(): void {
     if (this.#retryTimer) return;

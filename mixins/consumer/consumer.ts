@@ -5,16 +5,16 @@
  *
  * A failure delays as little as possible:
  * - An invalid message, or an error that `isFinal` accepts, becomes a dead letter immediately.
- * - If a handler fails or times out, its event is retried immediately, and then after 1, 2, 4 and 8 s. Then it
- *   becomes a dead letter.
- * - If a service that the handler needs is unavailable, the event waits without using up attempts or deliveries.
+ * - If a handler fails or times out, its event is retried immediately, and then by default after 1, 2, 4 and 8 s.
+ *   Then it becomes a dead letter.
+ * - If a service that the handler needs is unavailable, the event waits for up to a day without using up attempts.
  * - If an operator pauses the service, its prefetched messages stay in memory, because requeuing them would count as
  *   a delivery.
  * - If MongoDB accepts no writes, this node pauses. After 10 s it requeues its messages for the other nodes.
  *
  * Events normally wait in retry queues. In a service that handles events in order, they wait in memory instead, and
- * delay the later events with the same `aggregateId`. Such a service requeues its messages only all at once, so that no
- * other node gets a later message first.
+ * delay the later events with the same `aggregateId`. Such a service requeues its valid messages only all at once, so
+ * that no other node gets a later message first.
  */
 
 import { readDeliveryState } from "../amqp/delivery.ts";

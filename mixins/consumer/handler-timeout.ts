@@ -14,8 +14,8 @@ export const HANDLER_TIMEOUT_MS = 60_000;
 const SHARED_TIMEOUT_MS = 5_000;
 
 /**
- * The time limit for all handlers of one transaction together. It stays well below the minute after which MongoDB
- * aborts a transaction.
+ * If the handlers of one transaction have together run for this long, the transaction is aborted instead of starting
+ * the next handler. The limit stays well below the minute after which MongoDB aborts a transaction.
  */
 const BATCH_TIMEOUT_MS = 30_000;
 

@@ -68,6 +68,7 @@ export interface InboxTransactionOptions<W extends TransactionItem> {
  * Stops a late duplicate of an event that has already been given up. That is the case if an operator has discarded the
  * event's dead letter, or if the handler's `onDeadLetter` hook has run for it.
  * @throws LetterClosed if the message is an exact copy of such an event
+ * @throws EventClosedError if the bodies can't be compared, or if they differ and `onDeadLetter` has run
  */
 export function rejectClosedDeadLetters(
   { backbone, db, service }: ConsumerContext,

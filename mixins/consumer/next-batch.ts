@@ -59,7 +59,7 @@ export interface BatchLimits {
   readonly maxSharedBatches: number;
   /**
    * A batch needs at least this many messages to start while another batch is running, or while the node is at its
-   * limit of concurrent transactions.
+   * limit of concurrent transactions. A batch with an `interactive` handler is exempt.
    */
   readonly minParallelBatchSize: number;
   /** The maximum number of slow handlers that run at the same time, each in its own transaction. */
@@ -93,15 +93,15 @@ export function computeLingerMs(
  *
  * An aggregate is the entity that an event is about, such as one order. The rules are:
  * - Events of one aggregate never run in two transactions at once, because these could conflict or commit in the
- *   wrong order. They share a transaction only if the later event's handler is `pure`, or if one `handleAll` call gets
- *   both.
- * - While a batch is running, or the node has no free transaction slot, a new batch starts only if enough messages
- *   are waiting. For a few messages, one larger transaction is cheaper than two (measured).
+ *   wrong order. Their handlers share a transaction only if the later handler is `pure`, or if one `handleAll` call
+ *   gets both events.
+ * - While a batch is running, or the node has no free transaction slot, a new batch needs enough messages or an
+ *   `interactive` handler. For a few messages, one larger transaction is cheaper than two (measured).
  * - Batches with a `handleAll` handler don't run in parallel unless one is slow, because they usually write the same
  *   documents.
  * - Messages that may have crashed the process go last. They run alone and in random order, so that a crash affects
  *   no other message.
- * - A message that has to wait delays only the later events of its own aggregate.
+ * - A message that waits for its retry delays only the later events of its own aggregate.
  */
 export function takeNextBatch<W extends Candidate>(
   buffer: W[],
@@ -290,7 +290,8 @@ const needsOwnTransaction = (
 
 /**
  * Returns whether the message should run in its own transaction, in parallel with the others. An event that has waited
- * for an unavailable service counts as slow too, because its next call may hang until its timeout.
+ * for an unavailable service counts as slow too, because its next call may hang until its timeout. Events for a
+ * `handleAll` handler are exempt from that rule.
  */
 function isSlow(item: Candidate): boolean {
   const { handler, splitReason, state } = item;

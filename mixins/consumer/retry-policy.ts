@@ -1,6 +1,7 @@
 /**
  * The retry policy for events. A failed handler runs again immediately, and then once after each configured delay. If
- * it still fails, the event becomes a dead letter. During an outage, an event waits without using up an attempt.
+ * it still fails, the event becomes a dead letter. During an outage, an event waits for up to a day without using up an
+ * attempt.
  */
 import type { DeliveryState } from "../amqp/delivery.ts";
 import { DELIVERY_LIMIT, RETRY_DELAYS_S } from "../amqp/names.ts";
@@ -59,8 +60,9 @@ export function selectOutageDelays(delays: readonly number[]): readonly number[]
 }
 
 /**
- * Returns how many seconds an event waits next during an outage. This is the longest delay that does not exceed the
- * time already waited, or else the shortest delay. With the default delays, the waits are 1, 1, 2, 4, 8, 8 and so on.
+ * Returns how many seconds an event waits next during an outage. Of the delays up to 10 seconds, it takes the longest
+ * that does not exceed the time already waited, or else the shortest. With the default delays, the waits are 1, 1, 2,
+ * 4, 8, 8 and so on.
  */
 export function nextOutageDelay(
   waitedMs: number,

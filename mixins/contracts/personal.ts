@@ -5,7 +5,10 @@ import { formatId } from "../util/values/ids.ts";
 import type { EventDef } from "./contract.ts";
 import type { Registry } from "./registry.ts";
 
-/** Returns the id of the person whose data the payload contains, or undefined if the event declares no personal data. */
+/**
+ * Returns the id of the person whose data the payload contains. Returns undefined if the event declares no personal
+ * data, or if the payload lacks the id.
+ */
 export function findPersonId(
   definition: EventDef | undefined,
   payload: unknown,

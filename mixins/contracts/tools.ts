@@ -21,8 +21,8 @@ export interface Logger {
 /** The helpers that the actions, handlers and jobs of the service `O` receive. */
 export interface Tools<O extends string> {
   /**
-   * Calls a Moleculer action. If its service is unavailable, the event that is being handled waits without using up an
-   * attempt.
+   * Calls a Moleculer action. If its service is unavailable, the event that is being handled waits for up to a day
+   * without using up an attempt.
    */
   readonly call: Call;
   /** The contracts of all services, which declare their events and schemas. */

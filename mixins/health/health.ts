@@ -106,8 +106,8 @@ export function sampleProblems(broker: ServiceBroker): void {
 }
 
 /**
- * Returns whether each service is up or down that consumes events according to MongoDB's list of services, but that
- * this node has no contract for. An example is a service that a later release has added.
+ * Returns the state (up or down) of each consuming service that is registered in MongoDB, but has no contract on this
+ * node. An example is a service that a later release has added.
  */
 function listUndeclaredServices({
   record,
@@ -150,8 +150,8 @@ function readRabbitState({ connection, consuming, settings }: Backbone): Depende
 }
 
 /**
- * Reads the relay's lease, the lock that the active relay holds. Returns null if it has expired according to MongoDB's
- * clock.
+ * Reads the relay's lease, the lock that the active relay holds. Returns null if there is none, or if it has expired
+ * according to MongoDB's clock.
  */
 const readLease = (backbone: Backbone): Promise<LeaseWithProblems | null> =>
   libraryCollection<LeaseWithProblems>(backbone.database("relay"), "leases").findOne(

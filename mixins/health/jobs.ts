@@ -29,7 +29,7 @@ import {
 
 /**
  * The health check reports a job that has failed this often. The default retry policy gives up after half as many
- * failures, so this concerns jobs that are retried without a limit.
+ * failures, so this concerns jobs with a higher limit or none.
  */
 export const TOO_MANY_FAILURES = 50;
 /** Jobs that keep failing are reported as a growing backlog only if there are at least this many. */

@@ -5,8 +5,8 @@
 
 /**
  * The kind of each problem:
- * - `outage`: a server, a service or the relay is failing right now. It is reported immediately, and often ends
- *   within seconds.
+ * - `outage`: a server, a service or the relay is failing right now. Most outages are reported immediately, and often
+ *   end within seconds.
  * - `stall`: the servers respond, but some work has made no progress for a while, or its progress can't be checked.
  * - `warning`: something needs attention, but the node's status stays `ready`.
  */

@@ -20,8 +20,8 @@ export interface Identity {
 
 /**
  * Returns the name that marks RabbitMQ queues as belonging to this installation. It is the stored name if at least one
- * of the stored MongoDB hosts is still in the cluster. Otherwise the database is a copy on other servers, and gets a
- * new name. Nothing is written.
+ * of the stored MongoDB hosts is still in the cluster. Otherwise the database is new or is a copy, and gets a new name.
+ * Nothing is written.
  * @param db the relay's database
  */
 export async function readIdentity(db: Db): Promise<Identity> {

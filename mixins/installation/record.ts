@@ -54,7 +54,7 @@ export const readReleases = (db: Db): Promise<Release[]> =>
 /**
  * Deletes a service's stored releases, so that nodes stop recreating its queues and an operator can delete them.
  * @returns whether the service had any stored release
- * @throws InvalidInputError if the service is still running
+ * @throws InvalidInputError if a running node still has the service or its contract
  */
 export async function retireService(db: Db, service: string): Promise<boolean> {
   const releases = libraryCollection<Release>(db, RELEASES);

@@ -1,6 +1,6 @@
 /**
  * Measures how long the oldest unpublished outbox row has been waiting. The health check uses this age to detect a
- * stalled relay.
+ * stalled relay. Rows that have failed, or that RabbitMQ has returned or refused, are left out.
  */
 import type { MongoClient } from "mongodb";
 import { REPUBLISHED_ROWS } from "../outbox/row.ts";
@@ -58,7 +58,10 @@ export class BacklogAge {
       : 0;
   }
 
-  /** Whether no row is waiting to be published. It is undefined until the outboxes have been read for the first time. */
+  /**
+   * Whether no row is waiting to be published, apart from rows that RabbitMQ has returned or refused. It is undefined
+   * until the outboxes have been read for the first time.
+   */
   get isEmpty(): boolean | undefined {
     return this.#oldestWaitingSince === undefined
       ? undefined

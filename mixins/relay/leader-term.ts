@@ -63,7 +63,10 @@ export interface LeaderTermStatus {
   lostPlaces: number;
   /** The number of seconds since the change stream last made progress. */
   streamStalledSeconds: number;
-  /** How many seconds the oldest unpublished row has been waiting, or 0 if no row is waiting. */
+  /**
+   * How many seconds the oldest unpublished row has been waiting, or 0 if no row is waiting. Rows that RabbitMQ has
+   * returned or refused are left out.
+   */
   oldestWaitingSeconds: number;
   /** True if rows are ready to be published, but the relay has published nothing for a while. */
   stalled: boolean;

@@ -87,11 +87,11 @@ export const FORGET_TOKEN_UPDATE = { $unset: { token: "" as const } };
 export const RELEASE_UPDATE = [{ $set: { expiresAt: "$$NOW" } }];
 
 /**
- * The maximum duration of a lease. The duration doubles whenever a lease expires without being renewed, but a longer
+ * The duration of a lease doubles whenever a lease expires without being renewed, but only up to this limit. A longer
  * lease would delay the takeover from a crashed relay too much.
  */
 export const LONGEST_LEASE_MS = 30_000;
-/** If a relay has held the lease for this long, its next lease has the default length again. */
+/** If a relay has held the lease for this long, the earlier doublings of the lease's duration are undone. */
 const STABLE_TERM_MS = 60_000;
 
 /**

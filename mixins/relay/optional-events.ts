@@ -1,6 +1,6 @@
 /**
- * Decides when the relay stops retrying an event for which no queue is bound. An event that was published with
- * `optional: true` is retried for an hour, because its consumer may be about to start.
+ * Decides when the relay stops retrying an event for which no queue is bound. Events with `optional: true` are retried
+ * until their type has had no queue for an hour, because a consumer may be about to start.
  */
 import type { Outcome } from "../amqp/publisher.ts";
 import type { Subscriber } from "../amqp/topology.ts";

@@ -3,8 +3,8 @@
  * batch are listed in one document, the receipt. If a row was unroutable, was rejected or has failed, the reason is
  * stored in the row instead.
  *
- * A failed write is retried until it succeeds. Until then, the change stream's saved resume token does not move past
- * these rows.
+ * A failed write is retried for as long as this relay is the leader. Until it succeeds, the change stream's saved
+ * resume token does not move past these rows.
  */
 import {
   type PendingReceipt,

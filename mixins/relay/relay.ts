@@ -1,7 +1,7 @@
 /**
- * The relay publishes the outbox rows of a MongoDB deployment to the exchange `app.events`, with publisher confirms.
- * Several relays compete for a lease, a lock in MongoDB that expires. Only its holder, the leader, publishes. The time
- * during which a relay leads is called a term.
+ * The relay publishes the outbox rows of a MongoDB deployment to an exchange (by default `app.events`), with publisher
+ * confirms. Several relays compete for a lease, a lock in MongoDB that expires. Only its holder, the leader, publishes.
+ * The time during which a relay leads is called a term.
  */
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";

@@ -1,6 +1,6 @@
 /**
- * One change event in the `Watermark`'s linked list. `done` is true once the event's row is published and recorded as
- * such.
+ * One change event in the `Watermark`'s linked list. `done` is true once the result of publishing the event's row is
+ * stored, or if the event needs no publishing.
  */
 export interface WatermarkEntry<T> {
   readonly token: T;

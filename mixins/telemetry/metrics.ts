@@ -97,7 +97,7 @@ export class Metrics {
   }
 
   /**
-   * Registers a function that updates gauges. It is called every 5 s while the node runs, even after it has thrown.
+   * Registers a function that updates gauges. If metrics are enabled, it is called every 5 s, even after it has thrown.
    * @returns a function that unregisters the sampler
    */
   sample(sampler: Sampler): () => void {

@@ -26,8 +26,8 @@ export const nullable = <S extends TSchema>(schema: S) =>
   Type.Union([schema, Type.Null()]);
 
 /**
- * Returns the schema of a text that a person has written, which may have several lines. `maxLength` counts UTF-16 code
- * units.
+ * Returns the schema of a text that a person has written, which may have several lines. `maxLength` counts Unicode code
+ * points, so a simple emoji counts as 1.
  */
 export const text = (maxLength: number) =>
   Type.String({

@@ -1,6 +1,6 @@
 /**
- * Cursor-based pagination. A page is `{ items, nextCursor }`. The cursor contains the last `_id` of the page, so
- * reading the next page costs one index scan.
+ * Cursor-based pagination. A page is `{ items, nextCursor }`. The cursor contains the sort key of the page's last item,
+ * usually its `_id`, so reading the next page costs one index scan.
  */
 import Type, { type TSchema } from "typebox";
 import { InvalidInputError } from "../../util/errors/errors.ts";

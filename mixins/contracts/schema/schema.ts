@@ -63,7 +63,7 @@ function compileValidationPipeline(
   };
 }
 
-/** Creates the error for invalid input. Its message names the first invalid field, and its data lists all of them. */
+/** Creates the error for invalid input. Its message names the first of these errors, and `data.errors` has the list. */
 export const invalidInput = (errors: ValidationResult["errors"]): Error =>
   new InvalidInputError(
     `The input is invalid: ${errors[0]?.path || "/"} ${errors[0]?.message}.`,

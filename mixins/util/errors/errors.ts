@@ -2,9 +2,9 @@
  * The general errors, and the functions that declare further errors. Each error has a fixed code, an HTTP status, a
  * message and optional data. Code must recognise an error by its status or code, never by its message.
  *
- * Most errors are final: they are returned to the caller, or make an event a dead letter. An error that means an outage
- * makes the event wait instead. Declare errors in files named errors.ts, because docs/developers/errors.md is generated
- * from those files.
+ * An action's error is returned to the caller. An event handler's error counts as a failed attempt, unless it means an
+ * outage, in which case the event waits. Declare errors in files named errors.ts, because docs/developers/errors.md is
+ * generated from those files.
  */
 export interface FieldError {
   /** The JSON pointer of the invalid field within the input, such as `/title`. */
@@ -138,8 +138,8 @@ export const ConflictError = conflict("CONFLICT", passMessage, passData);
 export const InvalidInputError = invalid("INVALID_INPUT", passMessage, passData);
 export const RateLimitedError = rateLimited("RATE_LIMITED", passMessage, passData);
 /**
- * Something that is needed is temporarily unavailable. If an event handler throws this error, the event waits and uses
- * up no attempt.
+ * Something that is needed is temporarily unavailable. If an event handler throws this error, the event waits for up to
+ * a day without using up an attempt.
  */
 export const UnavailableError = unavailable("UNAVAILABLE", passMessage, passData);
 /** The version in the header `If-Match` differs from the resource's stored version. */

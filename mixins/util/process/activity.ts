@@ -29,7 +29,10 @@ export interface ConsumerReport {
   holdsForMs: number;
   /** The number of unacknowledged messages that the consumer holds. Nodes before release 1.4.0 don't report it. */
   held?: number;
-  /** The number of attempts that have ended since the consumer started, whether they succeeded or failed. */
+  /**
+   * A count of the consumer's results since it was created, such as handled events, duplicates, failed attempts and
+   * postponements. It grows as long as the consumer makes progress.
+   */
   results: number;
   /**
    * Whether there is a normal reason for holding messages: a handler is running within its time limit, or an event is

@@ -56,7 +56,7 @@ export class BackgroundSlots {
   }
 
   /**
-   * Waits for a slot and takes it.
+   * Waits for a free slot and takes it. After the maximum wait, it takes a slot even if all are in use.
    * @returns a function that releases the slot
    */
   take(): Promise<() => void> {

@@ -16,8 +16,8 @@ export function isPlainObject(value: object): boolean {
 }
 
 /**
- * A hook that lets `Checkpoint` save and restore instances of other classes than its built-in ones, such as arrays and
- * maps. It returns the nested values that must be saved too, or undefined if it doesn't handle this value.
+ * A hook that lets `Checkpoint` save and restore instances of further classes, besides plain objects, arrays, dates,
+ * maps and sets. It returns the nested values that must be saved too, or undefined if it doesn't handle this value.
  */
 type SaveInstance = (value: object, checkpoint: Checkpoint) => unknown[] | undefined;
 

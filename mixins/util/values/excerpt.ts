@@ -13,8 +13,8 @@ let segmenter: Intl.Segmenter | undefined;
 const MAX_GRAPHEME_LENGTH = 64;
 
 /**
- * Shortens a string to at most `maxLength` UTF-16 units, including the ellipsis. That is the unit in which SMS, push
- * services and our schemas count lengths.
+ * Shortens a string to at most `maxLength` UTF-16 units, including the ellipsis. That is the unit of a string's
+ * `length`, so a simple emoji counts as 2.
  */
 export function excerpt(text: string, maxLength: number, ellipsis = "…"): string {
   if (text.length <= maxLength) return text;

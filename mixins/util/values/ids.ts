@@ -35,8 +35,8 @@ export function firstIdAt(time: Date): string {
 }
 
 /**
- * Converts an application's id to a string. The id may be a string, a number, a Buffer, or an object with its own
- * `toString`, such as an ObjectId. Returns undefined for anything else.
+ * Converts an application's id to a string. The id may be a non-empty string, a number, a bigint, a Buffer, or an
+ * object with its own `toString`, such as an ObjectId. Returns undefined for anything else.
  */
 export function formatId(id: unknown): string | undefined {
   if (typeof id === "string") return id || undefined;
