@@ -274,8 +274,8 @@ export async function findSameTypeDuplicates(
 
 /**
  * Finds the payments that are duplicates of stored payments which an earlier release misread, by taking the payer and
- * the text from the wrong columns. Those details are unreliable, so as a last resort the same day, amount and currency
- * are enough. Returns the paired keys of both lists.
+ * the text from the wrong columns. As a last resort, the same day, amount and currency are enough, unless the IBANs or
+ * bank references differ. Returns the paired keys of both lists.
  */
 export async function findDuplicatesByAmount(
   payments: readonly ComparedPayment[],

@@ -50,7 +50,7 @@ export function markHeldCredits<T extends Entry>(
 
 /**
  * Sets `held` on the debits that are reversals, which keeps them from being booked as money spent. Such a debit stays
- * undecided until it is paired with the credit that it reverses.
+ * open until it is paired with the credit that it reverses, or until a manager decides about it.
  */
 export const markHeldDebits = <T extends Entry>(
   debits: readonly T[],

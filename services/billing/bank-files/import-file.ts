@@ -25,8 +25,8 @@ import { readStatements } from "./read.ts";
 import type { ExportSettings, TableImportInfo } from "./table/read-export.ts";
 
 /**
- * The maximum number of incoming payments in a file. The same limit applies separately to outgoing payments. A CAMT.053
- * file reaches the upload size limit before it reaches this number.
+ * The maximum number of incoming payments in a file. The same limit applies separately to outgoing payments. A typical
+ * CAMT.053 file reaches the upload size limit before it reaches this number.
  */
 export const MAX_TRANSFERS = 100_000;
 /**

@@ -42,9 +42,9 @@ export interface BankAccountDoc {
 }
 
 /**
- * Locks a building's bank account for this transaction, and returns its document as it was before. Importing a
- * statement, withdrawing a statement and closing an accounting period must not run concurrently. Each therefore
- * increments the counter `turns`, so one of two concurrent transactions gets a write conflict and is retried.
+ * Locks a building's bank account for this transaction, and returns its document as it was before. Importing or
+ * withdrawing a statement, setting the opening balance and closing an accounting period must not run concurrently. Each
+ * therefore increments the counter `turns`, so one of two concurrent transactions gets a write conflict and is retried.
  * @throws WithdrawalRunningError if a statement is still being withdrawn
  */
 export async function lockBankAccount(

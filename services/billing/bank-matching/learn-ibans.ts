@@ -1,6 +1,6 @@
 /**
  * Adds the sender's IBAN to a payer account after a reliable match, and removes it when the last such match is undone.
- * An IBAN that a manager has entered is never removed.
+ * An IBAN that the account had before the match is kept.
  */
 import { nameKey } from "#shared/text/name-key";
 import { type AccountDoc, withAccountChanges } from "../payers/account.ts";

@@ -111,9 +111,9 @@ export function findRecordedCredit(
 }
 
 /**
- * Checks whether a debit duplicates a recorded repayment, payout or refund. Both the amount and the IBAN must match.
- * The exception is the total of a payout run (one batch of payouts to service providers): it has no single IBAN, so the
- * amount is enough.
+ * Checks whether a debit duplicates a recorded repayment, payout or refund. For a certain duplicate, both the amount
+ * and the IBAN must match. A debit without an IBAN can instead match the total of a payout run (one batch of payouts to
+ * service providers).
  */
 export function findRecordedDebit(
   transfer: TransferDoc,

@@ -68,8 +68,8 @@ export interface Mentions {
   /** The further invoices that the text mentions if a space inside an invoice number is ignored. */
   joinedInvoices: InvoiceDoc[];
   /**
-   * The ids of the payer accounts whose account reference is in the text. It is set only if the text mentions no
-   * invoice.
+   * The ids of the building's payer accounts whose account reference is in the text. It is set only if `ownInvoices` is
+   * empty.
    */
   quotedAccountIds?: string[];
   /** True if the text mentions an invoice or a payer account that belongs to another building. */

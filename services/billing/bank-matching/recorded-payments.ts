@@ -18,8 +18,8 @@ import { type AccountsTx, items } from "../payers/repository.ts";
 import { payoutRuns } from "../payouts/repository.ts";
 
 /**
- * The maximum number of days between a recorded payment and a bank transfer for the two to count as the same payment.
- * Three days cover a weekend.
+ * The maximum number of days between a recorded receipt and an incoming transfer for the two to be linked automatically
+ * as the same payment. Three days cover a weekend.
  */
 export const SAME_PAYMENT_DAYS = 3;
 /**

@@ -41,8 +41,8 @@ export const couldReverse = (debit: TransferDoc, credit: TransferDoc): boolean =
 
 /**
  * Scores how likely it is that a debit reverses a credit, from their bank reference, payment reference, IBAN and text.
- * The score is 0 if nothing connects them. If the debit is larger than the credit (it includes a fee), the IBAN alone
- * or the text alone is not enough.
+ * The score is 0 if nothing connects them, or if their IBANs differ. If the debit includes a fee, the IBAN alone or the
+ * text alone is not enough, and the fee may be at most a tenth of the debit.
  */
 function scoreSimilarity(debit: TransferDoc, credit: TransferDoc): number {
   const { iban, text, references, booking } = credit;

@@ -1,7 +1,7 @@
 /**
  * A migration for buildings that share a bank account. Up to release 1.2.0, each building decided about its copy of a
- * transfer independently. An open copy that another building has booked becomes `ignored`, which posts nothing to the
- * ledger. A transfer that may be booked wrongly is flagged with a `doubt`.
+ * transfer independently. An open credit that other buildings have fully booked becomes `ignored`, which posts nothing
+ * to the ledger. A transfer that may be booked wrongly is flagged with a `doubt`.
  */
 import type { Db } from "mongodb";
 import type { Logger } from "#backbone";

@@ -1,6 +1,6 @@
 /**
- * Withdraws an imported bank statement. Its transfers are deleted, and their ledger entries are reversed by new
- * entries, because the ledger is append-only.
+ * Withdraws an imported bank statement. Its transfers are deleted, unless another statement contains them too. The
+ * ledger entries of the deleted transfers are reversed by new entries, because the ledger is append-only.
  */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { StatementWithdrawnError } from "../bank-files/errors.ts";

@@ -10,7 +10,10 @@ import type { FailureCode, PaymentDoc } from "./model.ts";
 import type { RemotePayment } from "./provider.ts";
 import { paymentStates } from "./states.ts";
 
-/** A payment fails after this many declined attempts, so that nobody can use it to try out stolen cards. */
+/**
+ * A payment fails after this many declined attempts, so that nobody can use it to try out stolen cards. Stripe reports
+ * no such count, and limits the attempts itself.
+ */
 export const MAX_DECLINES = 5;
 
 const FAILURE_REASONS: Readonly<Record<FailureCode, string>> = {
@@ -171,8 +174,8 @@ export function computeNextPollTime(
 const MAX_FEE_POLLS = 4;
 
 /**
- * Returns when to poll the payment again, or undefined if no further change is expected. A successful payment is still
- * polled while a dispute or refund is open, or its fee is unknown.
+ * Returns when to poll the payment again, or undefined if polling ends. A successful payment is still polled while a
+ * dispute or refund is open, and a few more times if its fee is unknown.
  */
 export function decideNextPoll(
   payment: PaymentDoc,

@@ -105,7 +105,7 @@ export interface PaymentDoc extends ResourceDoc {
   isForTransfer?: true;
   /**
    * Set when billing has stopped asking for this payment, for example because the booking was cancelled. The next poll
-   * then cancels the payment.
+   * then cancels the payment, unless it has succeeded or is `processing`.
    */
   withdrawn?: true;
   /**

@@ -17,18 +17,24 @@ export interface RemotePayment {
   status: "requires_action" | "processing" | "succeeded" | "cancelled";
   amount: number;
   currency: string;
-  /** The number of declined attempts to pay. `declined` holds the reason for the last of them. */
+  /**
+   * The number of declined attempts to pay. For Stripe it is at most 1. `declined` holds the reason for the last
+   * decline.
+   */
   declines: number;
   declined: string | null;
   /** When the payer was charged, if the provider reports that. */
   paidAt?: Date | undefined;
-  /** The provider's fee in minor units; null if not yet known. */
+  /** The provider's fee in minor units. Null if it is not known yet, or is in another currency than the payment. */
   fee: number | null;
   dispute: RemoteDispute | null;
   /** The amount refunded so far, in minor units. */
   refundedAmount: number;
   refunds: readonly RemoteRefund[];
-  /** The URL of the payment page. Like `clientSecret`, it allows anybody to pay, so it is never stored or logged. */
+  /**
+   * The URL of the payment page. Like `clientSecret`, it allows anybody to pay, so it is not saved in the payment's
+   * document.
+   */
   payUrl: string | null;
   clientSecret: string | null;
 }

@@ -24,7 +24,7 @@ export async function ensurePaymentIndexes(db: Db): Promise<void> {
         partialFilterExpression: { "provider.ref": { $exists: true } },
       },
       // This index serves the job `check-payments`, which checks successful payments. The next index finds the payments
-      // that the job has marked as stuck (`unhonoured`).
+      // that are marked as possibly stuck (`unhonoured`).
       {
         key: { status: 1, "subject.type": 1, isAccountedFor: 1, _id: -1 },
         partialFilterExpression: { status: "succeeded" },

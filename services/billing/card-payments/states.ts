@@ -1,8 +1,8 @@
 import { stateMachine } from "#shared/states";
 
 /**
- * The allowed status changes of a payment. A payment never returns to an earlier status. A declined card doesn't end
- * the payment, because the payer may try another card until the payment expires.
+ * The allowed status changes of a payment. A payment never returns to an earlier status. A single declined card doesn't
+ * end the payment, because the payer may try another card.
  */
 export const paymentStates = stateMachine(["initiated"], {
   initiated: ["requires_action", "processing", "succeeded", "failed", "cancelled"],

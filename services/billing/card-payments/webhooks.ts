@@ -21,7 +21,7 @@ export interface WebhookDoc {
   type: string;
   paymentId: string | null;
   ref: string | null;
-  /** The status is `ignored` if the webhook is not about any payment or account that billing knows. */
+  /** The status is `ignored` if billing doesn't know the webhook's payment or account, or has no use for its type. */
   status: "received" | "handled" | "ignored";
   createdAt: Date;
   /** When the webhook arrived. A TTL index deletes the document 90 days later. */

@@ -49,7 +49,8 @@ export async function recordRefundOutcome(
   };
   if (hasChanged || storedRefund.ref === null)
     await refunds(tx).updateOne({ _id }, { $set: { ...changes, version: version + 1 } });
-  // A pending refund is polled in an hour, in case no webhook reports its completion.
+  // Poll the payment in an hour, in case no webhook reports the refund's completion. If a poll is already scheduled,
+  // its time is kept.
   if (outcome.status === "pending")
     return tx.schedule(buildPollJob(payment, later(tx.now, 3_600_000)));
   if (!hasChanged) return;

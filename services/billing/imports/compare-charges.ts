@@ -33,7 +33,7 @@ export const buildSourcePrefix = (buildingId: string, key: string): string =>
 /**
  * Compares the rows with the invoices of earlier imports. Identical rows in one file are separate charges. A row whose
  * invoice was discarded or fully credited counts as new again. A row with the unit, text and day of an earlier invoice
- * but another amount is rejected, because it is more likely a correction than a second charge.
+ * but another amount is rejected as a likely correction, unless the file also has that invoice's own row.
  */
 export function compareCharges(
   buildingId: string,

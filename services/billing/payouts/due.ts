@@ -15,9 +15,9 @@ const buildDueFilter = (buildingId: string, now: Date, jobIds?: string[]) => ({
 });
 
 /**
- * Loads the earnings that are due for payout, oldest first. One batch of payouts has a single currency, so only
- * earnings in the currency of the oldest earning are returned. Normally that is all of them, because a building can't
- * change its currency after its first payment.
+ * Loads the earnings that are due for payout, oldest first, up to the limit of one payout run. A run has a single
+ * currency, so only earnings in the currency of the oldest earning are returned. Normally that is all of them, because
+ * a building can't change its currency after its first payment.
  */
 export async function loadDueEarnings(
   tx: Tx<"billing">,

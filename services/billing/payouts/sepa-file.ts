@@ -1,4 +1,4 @@
-/** Renders a payout run as a SEPA credit transfer file (ISO 20022 pain.001.001.09). Pure. */
+/** Renders a payout run as a SEPA credit transfer file (ISO 20022 pain.001.001.09). It does not access the database. */
 import anyAscii from "any-ascii";
 import { excerpt } from "#backbone/basics";
 import { toDecimalString } from "#shared/money";

@@ -77,8 +77,9 @@ export async function findFreeQuotaKey(
 const buildPrefixRange = (prefix: string) => ({ $gte: prefix, $lt: `${prefix}:` });
 
 /**
- * The maximum number of attempts of a booking transaction. It is retried only if a concurrent booking has taken the
- * seat (a unit of the resource's capacity) or the weekly quota key that it had chosen.
+ * The maximum number of attempts of a booking transaction, if concurrent bookings keep taking the seat (a unit of the
+ * resource's capacity) or the weekly quota key that it has chosen. The store's own retries of write conflicts don't
+ * count.
  */
 const MAX_ATTEMPTS = 20;
 

@@ -13,7 +13,7 @@ export interface FeedDoc {
   userId: string;
   /** The resource whose bookings the feed shows, or null if it shows the user's own bookings. */
   resourceId: string | null;
-  /** The SHA-256 hash of the secret token in the feed's URL. The token itself is not stored. */
+  /** The SHA-256 hash of the secret token in the feed's URL. The token itself is not stored in this document. */
   tokenHash: string;
   createdAt: Date;
 }

@@ -9,7 +9,7 @@ import { type BankTable, findColumn, type PaymentRow, throwInvalidLine } from ".
 import { suggestsDebit } from "./words.ts";
 
 /**
- * Rejects a table in which two columns have a heading for the same field, such as the day, but contain different
+ * Rejects a table in which two columns have a heading for the day, or for the same amount field, but contain different
  * values. Two such columns are harmless if their values agree.
  */
 export function checkAmbiguousColumns({ leftOut, report }: BankTable): void {
@@ -51,8 +51,9 @@ function balancesProveCredits(paymentRows: readonly PaymentRow[]): boolean {
 }
 
 /**
- * Rejects a table that has no negative amounts, but has a column whose words suggest debits. If the direction is given
- * in an unrecognised column, every debit would otherwise be booked as an incoming payment.
+ * Rejects a table that has no negative amounts, but has a column whose words suggest debits. If that column gives the
+ * direction, every debit would be booked as an incoming payment. The table is accepted if it has a recognised direction
+ * or debit column, or if its balances prove that the rows are credits.
  */
 export function checkSigns(table: BankTable, paymentRows: readonly PaymentRow[]): void {
   const directionColumn = findColumn(table, "direction") ?? findColumn(table, "debit");

@@ -177,8 +177,8 @@ function checkRow(
 }
 
 /**
- * Rejects a row with more cells than the header if its amounts may have shifted to other columns. That happens when a
- * text or a number contains an unquoted separator. Other rows with extra cells are accepted.
+ * Rejects a row with more cells than the header if it has an invalid value, or if its amounts may have shifted to other
+ * columns. Cells shift when a text or a number contains an unquoted separator.
  */
 function checkLongRow(
   { line, faults, extraCells = 0 }: BankRow,
