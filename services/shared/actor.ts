@@ -1,6 +1,6 @@
 /**
- * Defines the actor, which is the user or application that makes a request. The gateway sets the actor, and every call
- * passes it on in `ctx.meta.actor`.
+ * Defines the actor, which is the user or application that makes a request. The gateway sets the actor, and the calls
+ * made for that request pass it on in `ctx.meta.actor`.
  */
 import {
   type AccessProfile,
@@ -58,7 +58,7 @@ export const staffBuildingsOf = (actor: Actor): string[] => listBuildings(actor,
 
 /**
  * Returns a MongoDB filter for the documents that the caller may see: their own documents, and all documents of the
- * buildings in which they are staff. Administrators see everything.
+ * buildings in which they are staff. Administrators see everything. An API key has no documents of its own.
  * @param ownerField the field that holds the id of a document's owner
  */
 export function visibleTo(actor: Actor, ownerField: string): object {

@@ -127,7 +127,7 @@ export interface RestDef {
   readonly problems?: readonly number[];
   /**
    * The path of the created resource for the `Location` header, such as `/tickets/{id}`. The placeholders are filled
-   * from the action's result.
+   * from the action's result, or else from its parameters.
    */
   readonly location?: string;
 }

@@ -136,7 +136,8 @@ export const exportPerson = <R extends TProperties>(result: R) =>
 export const command = (path: string) => ({ method: "POST", path }) as const;
 /**
  * Declares a POST route that creates a resource and responds with 201.
- * @param location the path of the new resource, such as `/tickets/{id}`, whose placeholders are filled from the result
+ * @param location the path of the new resource, such as `/tickets/{id}`. Its placeholders are filled from the result,
+ * or else from the parameters.
  */
 export const creation = (
   path: string,

@@ -47,8 +47,8 @@ export const fillReason = (
 ): string => reason.split("{value}").join(String(value));
 
 /**
- * Translates a stored reason into the locale's language if it is one of the system's `REASONS`. A reason that a person
- * has typed is returned unchanged.
+ * Translates a stored reason into the locale's language if it matches one of the system's `REASONS`. Any other reason
+ * is returned unchanged.
  */
 export function translateReason(
   reason: string | null,

@@ -19,7 +19,10 @@ export function enforceIpLimits(
     limiter.countRequest(`auth:${clientIp}`, limits.authPerIp);
 }
 
-/** Enforces a route's own limit per caller, if it has one. Expensive routes do, such as uploads, imports and exports. */
+/**
+ * Enforces a route's own limit per caller, if it has one. Expensive routes do, such as uploads, imports and exports.
+ * Setting `RATE_LIMIT_PER_MINUTE` to 0 turns these limits off too.
+ */
 export function enforceRouteLimit(
   limiter: RateLimiter,
   { limits }: GatewaySettings,

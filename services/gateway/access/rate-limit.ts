@@ -1,7 +1,8 @@
 /**
  * Limits the requests per minute and key (such as an IP address or a user) across all gateways. Each gateway counts in
- * memory, and adds its counts to shared counters in MongoDB once a second. Several gateways together can therefore
- * exceed a limit for up to a second. While MongoDB is down, each gateway uses only its own counts.
+ * memory. Once a second, it adds its new counts to shared counters in MongoDB, and reads their totals back. A gateway's
+ * totals can be out of date, so several gateways together can exceed a limit. While MongoDB is down, each gateway
+ * counts on its own.
  */
 import type { Collection } from "mongodb";
 import type { Logger } from "#backbone";

@@ -1,6 +1,6 @@
 /**
  * Collects the named schemas of the OpenAPI document. Each schema that a contract lists in `schemas` becomes a
- * component, and every other use of it becomes a `$ref`.
+ * component. Other uses of such an object schema become a `$ref`.
  */
 import type { TSchema } from "typebox";
 import type { Contract } from "#shared/contract";

@@ -42,7 +42,7 @@ const GENERIC_FORMATS = new Set<Json | undefined>([
 ]);
 
 /**
- * Returns an example value that matches the schema.
+ * Returns an example value for the schema. A string's `pattern` is ignored, so such a schema needs its own `examples`.
  * @param name the name of the field that has this schema, which helps to choose a fitting string
  */
 export function buildExample(schema: JsonObject, name = ""): Json {

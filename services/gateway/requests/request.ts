@@ -57,7 +57,7 @@ export function parseIfMatch(headers: IncomingHttpHeaders): number | undefined {
 
 /**
  * Returns the `Idempotency-Key` header, or undefined if it is missing.
- * @throws InvalidInputError unless the key has 1 to 200 printable characters
+ * @throws InvalidInputError unless the key has 1 to 200 printable ASCII characters without spaces
  */
 export function parseIdempotencyKey(headers: IncomingHttpHeaders): string | undefined {
   const header = headers["idempotency-key"];
@@ -85,8 +85,8 @@ export function parseBearerToken(headers: IncomingHttpHeaders): string | undefin
 }
 
 /**
- * Returns the client's IP address for rate limits. `X-Forwarded-For` is used only behind our own proxy, and only its
- * last address, because clients can forge the others.
+ * Returns the client's IP address for rate limits, or its /64 network for IPv6. `X-Forwarded-For` is used only behind
+ * our own proxy, and only its last address, because clients can forge the others.
  */
 export function getClientIp(
   socketAddress: string | undefined,

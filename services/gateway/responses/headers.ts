@@ -7,7 +7,10 @@ import type { GatewaySettings } from "../settings.ts";
  * anything.
  */
 const API_CSP = "default-src 'none'; frame-ancestors 'none'";
-/** The content security policy of HTML pages. It allows files from this server only, and no inline scripts or styles. */
+/**
+ * The content security policy of HTML pages other than the portal. It allows no other hosts, and no inline scripts or
+ * styles.
+ */
 export const PAGE_CSP =
   "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; font-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 

@@ -1,6 +1,9 @@
 /** The limits and intervals that all streams of server-sent events share. */
 
-/** The number of streams that one user may have open on one gateway, from all their devices and tabs. */
+/**
+ * The number of streams that one user may have open on one gateway, from all their devices and tabs. Streams of changes
+ * and streams of the console's Overview are counted separately.
+ */
 export const MAX_STREAMS_PER_USER = 10;
 export const TICK_MS = 1_000;
 /**
@@ -9,8 +12,8 @@ export const TICK_MS = 1_000;
  */
 const MAX_RECHECK_INTERVAL_MS = 60_000;
 /**
- * Clients wait a random part of this time before they reconnect, so that they don't all return at once after a gateway
- * stops.
+ * Clients wait half a second plus a random part of this time before they reconnect, so that they don't all return at
+ * once after a gateway stops.
  */
 const RECONNECT_JITTER_MS = 3_000;
 

@@ -4,8 +4,8 @@
  */
 
 /**
- * After a slow read, the sampler pauses this many times as long as the read took, so that it adds little load to a slow
- * server. For example, a read of 3 s is followed by a pause of 15 s.
+ * After a slow read, the sampler pauses this many times as long as the read took, up to `MAX_PAUSE_MS`. It then adds
+ * little load to a slow server. For example, a read of 3 s is followed by a pause of 15 s.
  */
 const PAUSE_FACTOR = 5;
 const MAX_PAUSE_MS = 20_000;

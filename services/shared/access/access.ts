@@ -1,6 +1,6 @@
 /**
- * Checks whether the caller has a role that may call an action at all. The check runs once per process: in the gateway,
- * or in the called service.
+ * Checks whether the caller has a role that may call an action at all. The gateway runs this check, and the called
+ * service repeats it if it runs in another process.
  */
 
 import { ForbiddenError, UnauthenticatedError } from "#backbone/basics";

@@ -16,8 +16,9 @@ export const revokesManagerRights = ({ change, role }: RoleChange): boolean =>
   change === "revoked" && (role === "manager" || role === "admin");
 
 /**
- * Returns the ids among `buildingIds` that the person can't manage after the role change. It asks the iam service for
- * the current roles, because the person may manage a building through another role, or may have got the role back.
+ * Returns the ids among `buildingIds` that the role change concerns, and that the person can't manage now. It asks the
+ * iam service for the current roles, because the person may manage a building through another role, or may have got the
+ * role back.
  */
 export async function findNoLongerManagedBuildings(
   call: Call,

@@ -174,7 +174,8 @@ export function hasDangerPattern(
 
 /**
  * Returns whether the sentence contains a pattern that counts as a danger regardless of the classifier's score. Negated
- * concepts are ignored, so "Der Ofen brennt nicht" (the stove doesn't burn) is left to the classifier.
+ * concepts are ignored, so "Der Ofen brennt nicht" (the stove doesn't burn) is left to the classifier. So is a sentence
+ * that suggests a harmless reading, such as a past event.
  */
 export function hasDecisivePattern(analysis: AnalyzedText, sentence: Span): boolean {
   const mentions = getMentions(analysis, sentence);

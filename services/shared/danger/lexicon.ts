@@ -157,8 +157,8 @@ export const isInVocabulary = (word: string): boolean =>
   matchEntries(word, word.length).length > 0;
 
 /**
- * Returns the entry that a misspelt word probably means, as a list of at most one. A real word is never corrected, so
- * "Schaden" (damage) doesn't become "Schwaden" (fumes).
+ * Returns the entry that a misspelt word probably means, as a list of at most one. Words that are listed in
+ * `REAL_WORDS` are not corrected, so "Schaden" (damage) doesn't become "Schwaden" (fumes).
  */
 function correctTypo(word: string): Entry[] {
   const correction = findCorrections(word).find(

@@ -79,7 +79,10 @@ const MIN_ODDS_RATIO = 4;
  * because each passage is another chance of a false alarm.
  */
 const MIN_LONG_TEXT_PROBABILITY = 0.5;
-/** The minimum probability at which a single sentence counts as a danger, however harmless the text around it is. */
+/**
+ * A sentence with a danger pattern (such as gas together with a smell) counts as a danger if it reaches this
+ * probability, however harmless the text around it is.
+ */
 const MIN_SENTENCE_PROBABILITY = 0.75;
 /**
  * A recognised danger's kind, such as gas or fire, counts as certain if it has at least this share of the summed
@@ -92,7 +95,10 @@ const MIN_SURE_SHARE = 0.8;
  * classified in overlapping passages.
  */
 const PASSAGE_LENGTH = 40;
-/** A text with more words and punctuation marks than this counts as a danger only if it contains a danger pattern. */
+/**
+ * In a text with more words and punctuation marks than this, only the passages that contain a danger pattern are scored
+ * for dangers.
+ */
 const MAX_SHORT_TEXT_LENGTH = 20;
 
 let cachedWeights: Weights | undefined;
@@ -259,6 +265,6 @@ export function classifyReportWith(weights: Weights, text: string): ReportClassi
   };
 }
 
-/** Returns all dangers that a text reports, with the most severe first. */
+/** Returns the dangers that are recognised in a text, with the most severe first. */
 export const recogniseDangers = (text: string): RecognisedDanger[] =>
   classifyReport(text).dangers;

@@ -9,7 +9,7 @@ export const NAMES = "names";
 export const names = declareCollection<NameDoc>(NAMES);
 
 export interface NameDoc {
-  /** The id of the person, unit or building. */
+  /** The id of the named object, such as a person, a unit or a building. */
   _id: string;
   /**
    * The name. It is null if the person has deleted their account, or if the service that owns the object doesn't know

@@ -38,8 +38,8 @@ export interface Names {
   /** The language of the user who will see the names. */
   readonly locale?: string | undefined;
   /**
-   * Returns a person's name. It returns "Former resident" for a null id or a deleted account, and an empty string if
-   * the name could not be loaded.
+   * Returns a person's name. It returns "Former resident" if the id is null, or if the account is deleted or unknown.
+   * It returns an empty string if the name could not be loaded.
    */
   person(id: string | null): string;
   /** Returns the name of a unit or building, or an empty string if the name could not be loaded. */

@@ -1,6 +1,6 @@
 /**
- * Extends pdfkit so that it can print text in any script. pdfkit itself prints each line in a single font, and only
- * from left to right.
+ * Extends pdfkit so that it can print text in many scripts, such as Arabic, Chinese and Thai. pdfkit itself prints each
+ * line in a single font, and only from left to right.
  */
 import type { Font } from "fontkit";
 import PDFDocument from "pdfkit";
@@ -47,7 +47,7 @@ const SIMPLE_TEXT =
 const WIDTH_TOLERANCE = 0.01;
 const ALIGNMENT_FACTOR = { left: 0, justify: 0, center: 0.5, right: 1 };
 
-/** A pdfkit document that supports any script. It has the fonts `regular` and `bold`. */
+/** A pdfkit document with fallback fonts and right-to-left text. It has the fonts `regular` and `bold`. */
 export class Paper extends PDFDocument {
   constructor(options: PDFKit.PDFDocumentOptions) {
     super(options);

@@ -31,8 +31,8 @@ const UNSPACED_SCRIPT = /^[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/
 const isSameSize = (a: number, b: number): boolean => Math.abs(a - b) < 0.08 * a;
 
 /**
- * Joins the lines of all pages into a text with one paragraph per line. Headers, footers and footnotes are moved to the
- * end, so that they don't interrupt a sentence.
+ * Joins the lines of all pages into a text with one paragraph per line. If there are several pages, their headers,
+ * footers and footnotes are moved to the end, so that they don't interrupt a sentence.
  */
 export function joinParagraphs(pages: readonly (readonly Line[])[]): string {
   const { body, marginalLines: headerFooterLines } = separateHeadersAndFooters(pages);

@@ -41,7 +41,8 @@ const mirrorBrackets = (text: string): string =>
 const MAX_FALLBACK_FONTS = 20;
 
 /**
- * Returns a font that can print the character, or undefined if there is none. The document's font is preferred.
+ * Returns a font that can print the character, and prefers the document's font. Returns undefined if there is none, or
+ * if the line would need too many fallback fonts.
  * @param fallbackFonts the fallback fonts that the line already uses, to which a newly chosen font is added
  */
 function chooseFont(

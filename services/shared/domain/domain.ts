@@ -37,7 +37,8 @@ export interface LooseParts extends Omit<OptionalParts<string>, "jobs"> {
 
 /**
  * Builds the Moleculer service of a domain from its contract and its implementation.
- * @throws Error if an action has the same name as one of the operator actions that every domain gets
+ * @throws Error if the implemented actions differ from the contract's, or if an action has the name of one of the
+ * operator actions that every domain gets
  */
 export function domain<const C extends Contract>(
   contract: C & CheckedContract<C>,

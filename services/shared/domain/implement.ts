@@ -26,7 +26,7 @@ export interface FileInfo {
   part?: FilePart;
   /**
    * Set it if the link itself grants access to the file. Pages of other origins may then embed the file, and browsers
-   * may cache it until the link expires.
+   * may cache it for 10 minutes.
    */
   shared?: boolean;
 }
@@ -48,7 +48,7 @@ export interface ActionContext<K extends ActionName> extends Tools<ServiceName<K
   /** The resource version in the request's `If-Match` header, if the client sent one. */
   readonly ifMatch: number | undefined;
   readonly correlationId: string;
-  /** The client's IP address as the gateway sees it. It is empty for internal calls. */
+  /** The client's IP address as the gateway sees it. It is empty if the call doesn't stem from an HTTP request. */
   readonly clientIp: string;
   readonly store: Store<ServiceName<K>>;
   /** The uploaded file as a stream, or null if the request has no upload. */

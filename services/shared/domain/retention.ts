@@ -1,7 +1,7 @@
 /**
- * Reports which data of a service is deleted automatically. The relay (the outbox publisher) deletes published events,
- * and TTL indexes delete everything else. The periods of the TTL indexes are read from the database, because they can
- * differ from the settings until all nodes have restarted.
+ * Reports which data of a service expires. It covers the published events, which the relay (the outbox publisher)
+ * deletes, and the collections with TTL indexes. The periods of the TTL indexes are read from the database, because
+ * they can differ from the settings until all nodes have restarted.
  */
 import type { Collection, Db, Document } from "mongodb";
 import { DAY_MS, DAY_S, earlier } from "#backbone/basics";

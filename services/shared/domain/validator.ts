@@ -27,7 +27,7 @@ function isJsonSchema(schema: unknown): schema is TSchema {
 /** Validates a value, and returns it with its strings in canonical form, such as e-mail addresses in lower case. */
 export type ParamsValidator = <T>(value: T) => T;
 
-/** Compiles a validator for the schema. The validator throws an InvalidInputError that names every invalid field. */
+/** Compiles a validator for the schema. The validator throws an InvalidInputError that names up to 20 invalid fields. */
 export function compileParamsValidator(schema: TSchema): ParamsValidator {
   const validate = compileValidator(schema);
   const lenientSchema = withoutStoredFormats(schema);

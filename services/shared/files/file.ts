@@ -1,6 +1,6 @@
 /**
- * Stores uploaded files in GridFS, for all services. It detects each file's type from its content, removes camera
- * metadata, and creates a thumbnail for pictures.
+ * Stores uploaded files, such as attachments and photos, in GridFS. It detects each file's type from its content,
+ * removes camera metadata, and creates a thumbnail for pictures.
  */
 import { createHash } from "node:crypto";
 import { pipeline } from "node:stream/promises";

@@ -153,8 +153,8 @@ const removeVideoLocationInWorker = inWorker<typeof removeVideoLocation>(
 );
 
 /**
- * Returns a picture without its metadata, or a video without its location. Pictures that have no metadata, and all
- * other files, are returned unchanged.
+ * Returns a picture without its metadata, or a video without its location. GIFs, pictures that have no metadata, and
+ * all other files are returned unchanged.
  * @throws PictureUnreadableError if the metadata can't be removed
  */
 export async function removeMetadata(content: Buffer, type: string): Promise<Buffer> {

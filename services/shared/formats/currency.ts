@@ -2,7 +2,8 @@
 import { lazy, requirePackage } from "#shared/flow/lazy";
 
 /**
- * The real currencies whose codes begin with X. Other codes with X stand for metals, funds or tests, and are rejected.
+ * The real currencies among the codes with X in the package `currency-codes`. The package's other codes with X stand
+ * for metals, funds or tests, and are rejected.
  */
 const REAL_X_CURRENCIES = ["XAF", "XCD", "XOF", "XPF"];
 /**

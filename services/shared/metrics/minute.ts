@@ -12,7 +12,7 @@ export interface Counts {
   retried: number;
   deadLettered: number;
   requests: number;
-  /** The number of requests that failed. */
+  /** The number of requests that failed with a server error (5xx). */
   failures: number;
   /**
    * A histogram of how long requests took. Each key is a bucket's upper bound in microseconds, or `more` for the last

@@ -41,8 +41,8 @@ export const getRetentionSettings = (env: Env): Retention => ({
 });
 
 /**
- * Returns the Moleculer middlewares of a node: the metrics endpoint, the backbone, and the application's own start
- * checks.
+ * Returns the Moleculer middlewares of a node, such as the metrics endpoint, the backbone, and the application's own
+ * start checks.
  * @throws SettingsError if ORDERED_SERVICES names a service that has no event queue
  */
 export function backboneMiddlewares(options: NodeOptions): Middleware[] {

@@ -6,8 +6,8 @@
 import { getLogContext } from "#backbone/support";
 
 /**
- * The names of the fields whose values are never logged, at any depth of an object. Names are compared in lower case,
- * and without `-` and `_`.
+ * The names of the fields whose values are redacted, at any depth of an object. Names are compared in lower case, and
+ * without `-` and `_`. An error code in a field `code` is kept.
  */
 const SECRET_FIELDS: ReadonlySet<string> = new Set([
   "password",

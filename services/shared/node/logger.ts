@@ -1,6 +1,7 @@
 /**
  * Extends Moleculer's console logger so that it doesn't flood the log. A repeated warning or error is logged the first
- * time, and afterwards once a minute with the number of repeats.
+ * time, and afterwards once a minute with the number of repeats. At the log levels `debug` and `trace`, every line is
+ * logged.
  */
 import { Loggers } from "moleculer";
 import {

@@ -1,8 +1,8 @@
 /**
- * Makes starting and stopping a node safe for its callers. A starting node reports ready only when the other nodes know
- * its services. A stopping node keeps serving until the other nodes know that it is leaving. Moleculer alone guarantees
- * neither: it announces services up to a second after they start, and rejects calls 0.1 s after withdrawing them. So
- * this node polls the other nodes' lists of services.
+ * Makes starting and stopping a node safe for its callers. A starting node waits until the other nodes know its
+ * services, and then reports ready. A stopping node keeps serving until the other nodes know that it is leaving. Both
+ * waits have a timeout. Moleculer alone does neither: it announces services up to a second after they start, and
+ * rejects calls 0.1 s after withdrawing them. So this node polls the other nodes' lists of services.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { type Context, Errors, type Middleware, type ServiceBroker } from "moleculer";
@@ -65,7 +65,7 @@ export function readinessMiddleware({ joinMs = JOIN_TIMEOUT_MS } = {}): Middlewa
 /**
  * Retries a call on another node if a stopping node has rejected it. This is safe, because the rejected call has not
  * run. It happens if this node was too busy to notice the shutdown in time, or if the stopping node runs release 1.3.0,
- * which doesn't wait for its callers.
+ * which doesn't wait for its callers. Calls with a stream or a fixed target node are not retried.
  */
 function retryOnAnotherNode(ctx: Context, error: unknown): Promise<unknown> {
   const { broker, nodeID, action, options } = ctx;

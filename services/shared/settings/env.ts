@@ -48,7 +48,7 @@ interface Domain {
   readonly settings?: DomainSettings;
 }
 
-/** The error for invalid settings. It lists every problem, but leaves out the values, because they may be secrets. */
+/** The error for invalid settings. It lists the problems that were found, but leaves out values that may be secrets. */
 export class SettingsError extends Error {
   readonly faults: readonly string[];
   constructor(faults: readonly string[]) {
@@ -186,8 +186,9 @@ function findUnsafeSettings(env: Env, source: Source): string[] {
 }
 
 /**
- * Returns a message for each connection to a remote MongoDB or RabbitMQ that doesn't use TLS. These connections must be
- * encrypted, because they carry passwords, personal data and all calls between nodes.
+ * Returns a message for each connection to a remote MongoDB or RabbitMQ that doesn't use TLS, unless
+ * `ALLOW_PLAIN_CONNECTIONS` is set. These connections must be encrypted, because they carry passwords, personal data
+ * and all calls between nodes.
  */
 function findUnencryptedConnections(env: Env, source: Source): string[] {
   if (env.ALLOW_PLAIN_CONNECTIONS) return [];

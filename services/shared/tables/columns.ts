@@ -27,24 +27,24 @@ export interface ColumnDef {
    */
   headings: string;
   /**
-   * Headings that are used only if the file has no column with one of the main `headings`. If several columns match
-   * these fallback headings, the user must choose the column.
+   * Headings that are used if the file has no column with one of the main `headings`. If several columns match these
+   * fallback headings, the user must normally choose the column.
    */
   fallbackHeadings?: string;
   /**
-   * Headings that may also mean something else, such as `Status` or `Nr`. They are tried last, and only if at least one
-   * cell of the column passes `isPlausible`.
+   * Headings that may also mean something else, such as `Status` or `Nr`. They are tried last. If `isPlausible` is
+   * given, one of the column's first cells must pass it.
    */
   vagueHeadings?: string;
   isPlausible?(text: string): boolean;
   /**
-   * Returns whether a cell's text can't be a value of this field. If it returns true for most cells of a column, that
-   * column is not read as this field, even if its heading matches.
+   * Returns whether a cell's text can't be a value of this field. If it returns true for most of a column's first
+   * cells, that column is not read as this field, even if its heading matches.
    */
   isImplausible?(text: string, heading: string): boolean;
   /**
-   * Marks a field that the import can do without, so its problems never fail the import. An invalid cell is skipped,
-   * and the field is left out if several columns could hold it.
+   * Marks a field that the import can do without. An invalid cell is then skipped instead of failing the import. If
+   * several columns match its fallback or vague headings, the field is left out.
    */
   dispensable?: true;
   /**

@@ -4,7 +4,7 @@ import { type AppError, createTrimmer, InvalidInputError } from "#backbone/basic
 import type { Finding } from "./findings.ts";
 
 export interface Cell {
-  /** The cell's text, as a spreadsheet program displays it. */
+  /** The cell's text. For a date or number in an .xlsx file, it may differ from what a spreadsheet program displays. */
   text: string;
   /** The value of a numeric cell in an .xlsx file, such as `1234.5`. Its format doesn't depend on the country. */
   number?: string;

@@ -219,8 +219,8 @@ export class HeaderFinder {
     this.#required.filter((name) => !columnsByField.has(name));
 
   /**
-   * Returns the header, which is the first line that has a heading for every required field. If there is no such line,
-   * it returns the line with the most recognised fields.
+   * Returns the header. Unless the user has named its line, it is normally the first line that has a heading for every
+   * required field. If there is no such line, it is the line with the most recognised fields.
    */
   find(lines: readonly Line[]): Header {
     const firstLines = lines.slice(0, TABLE_LIMITS.headLines);

@@ -35,8 +35,9 @@ const MAX_DIGITS = 13;
  */
 const MAX_SMALL_COUNT = 12;
 /**
- * A column of whole numbers is taken to hold ids, and not money, if all its numbers exceed the file's largest amount by
- * more than this factor. The factor is above 12, so that a yearly total next to monthly amounts still counts as money.
+ * If the file's amounts have cents or a currency sign, a column of much larger whole numbers is taken to hold ids. All
+ * its numbers must exceed the largest amount by more than this factor. The factor is above 12, so that a yearly total
+ * next to monthly amounts still counts as money.
  */
 const MAX_AMOUNT_RATIO = 20;
 

@@ -70,8 +70,9 @@ export function createNonDataDetector(
     );
     const text = toLabel(label);
     if (isInRequiredColumn && SUM_LABEL.test(text)) return true;
-    // A payer or resident may be called "Total". So the line counts as a sum only if it has no other text, and the
-    // label is in a required column or a required cell is empty.
+    // A label such as "Total" may also be part of a name, as in "Total Cleaning Ltd". So in the remaining cases, the
+    // line counts as a sum only if it has no other text. The label must also be in a required column, or a required
+    // cell must be empty.
     return (
       (isInRequiredColumn || lacksRequiredCell) &&
       otherTexts.length === 0 &&

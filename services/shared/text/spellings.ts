@@ -41,8 +41,8 @@ function buildLetterPattern(letter: string): string {
 }
 
 /**
- * Returns a regular expression for each word of the text, to be used with the case-insensitive flag. For example,
- * "Doerfler", "Dorfler" and "Dörfler" all match each other.
+ * Returns a regular expression for each of the text's first six words, to be used with the case-insensitive flag. For
+ * example, "Doerfler", "Dorfler" and "Dörfler" all match each other.
  */
 export const buildSpellingPatterns = (text: string): string[] =>
   fold(text)
@@ -62,8 +62,8 @@ export function parsePhoneDigits(text: string): string | undefined {
 }
 
 /**
- * Returns a MongoDB filter for documents in which every word of the text occurs in one of the `fields`. If the text is
- * a phone number and `phoneField` is given, the filter searches that field instead.
+ * Returns a MongoDB filter for documents in which each word of the text (up to six) occurs in one of the `fields`. If
+ * the text is a phone number and `phoneField` is given, the filter searches that field instead.
  */
 export function filterByName(
   text: string,

@@ -47,9 +47,9 @@ export const getMinSharedTrigrams = (word: string): number =>
   Math.max(1, toTrigrams(word).length - 3 * getMaxTypos(word));
 
 /**
- * Returns every variant of a short word with two adjacent letters swapped, such as `laek` for `leak`. The search looks
- * these variants up directly. It could not find them by shared trigrams (groups of three letters), because one swap can
- * change all trigrams of a short word.
+ * Returns the variants of a word of 4 to 7 letters with two adjacent letters swapped, such as `laek` for `leak`. The
+ * search looks these variants up directly. It could not find them by shared trigrams (groups of three letters), because
+ * one swap can change all trigrams of a short word.
  */
 export function listLetterSwaps(word: string): string[] {
   if (getMaxTypos(word) !== 1) return [];
@@ -69,8 +69,8 @@ const MIN_PART_LENGTH = 4;
 const MAX_ENDING_LENGTH = 2;
 
 /**
- * Returns whether the word is a later part of a compound word. An inflectional ending is ignored, so both "Rohr" and
- * "Rohre" (pipes) are parts of "Wasserrohr".
+ * Returns whether a word of at least four letters is a later part of a compound word. An inflectional ending is
+ * ignored, so both "Rohr" and "Rohre" (pipes) are parts of "Wasserrohr".
  */
 export function isCompoundPart(word: string, compound: string): boolean {
   if (countLetters(word) < MIN_PART_LENGTH) return false;

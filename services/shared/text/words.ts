@@ -264,7 +264,8 @@ const STOP_WORDS = new Set(
 );
 
 /**
- * Returns the distinct words of a query in order, without stop words, and each with its other spellings.
+ * Returns up to eight distinct words of a query in order, each with its other spellings. Stop words, such as "the", are
+ * left out unless the query has no other words.
  * @param extraStopWords further words that are treated like the built-in stop words
  */
 export function parseQueryWords(

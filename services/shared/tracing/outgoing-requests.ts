@@ -1,8 +1,8 @@
 /**
- * Creates a span for each HTTP request to an external server (payments, text messages, push services, AI, webhooks).
- * Node.js publishes these requests on diagnostics channels, so the calling code needs no changes. A span contains the
- * method, host and status, but not the path, which may contain a secret. The trace id is not sent to the external
- * server.
+ * Creates a span for each HTTP request that traced work sends to an external server (payments, text messages, push
+ * services, AI, webhooks). Node.js publishes these requests on diagnostics channels, so the calling code needs no
+ * changes. A span contains the method, host and status, but not the path, which may contain a secret. The trace id is
+ * not sent to the external server.
  */
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { getField } from "#backbone/basics";
