@@ -32,7 +32,7 @@ const BACKOFF_MS = [1_000, 5_000, 30_000, 120_000];
 
 /**
  * Returns the delay before a failed job is retried, or null if the job has failed permanently. A request that the AI
- * provider has rejected is never retried.
+ * provider has refused as invalid, for example with status 400, is not retried.
  * While the provider is unavailable, a retry is `free`: it doesn't count towards the limit of attempts. After a day of
  * unavailability the retries count again, because the text itself may cause the failure.
  */

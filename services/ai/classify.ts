@@ -26,8 +26,8 @@ export const MODEL_POOL: PoolOptions = {
 };
 
 /**
- * The retry policy of the model's jobs: a job is dropped after ten failures. This loses only the model's findings,
- * because any abuse or urgency that the built-in rules have found is already stored.
+ * The retry policy of the model's jobs: a job is dropped after ten failures. Any abuse or urgency that the built-in
+ * rules have found is not lost, because it was stored when the job was scheduled.
  */
 const limitedRetries = {
   retryAfter: (failures: number): Retry | null =>

@@ -77,13 +77,13 @@ export interface BuildingDetails {
   names: readonly string[];
 }
 
-/** All methods may throw AiUnavailableError (the work is retried later) or AiAnswerError (the answer is unusable). */
+/** All methods may throw AiUnavailableError (a later attempt may succeed) or AiAnswerError (the answer is unusable). */
 export interface AiProvider {
   readonly provider: string;
   readonly model: string;
   moderate(text: string, masking: MaskingSource): Promise<Moderation>;
   triage(text: string, masking: MaskingSource): Promise<Triage>;
-  /** Summarises a post or ticket with its comments. Returns null if they are too short to need a summary. */
+  /** Summarises a post or ticket with its comments. Returns null if there is too little to summarise. */
   summarise(
     parts: readonly ThreadPart[],
     masking: MaskingSource,

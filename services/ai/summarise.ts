@@ -23,7 +23,7 @@ export interface SummariseJobData {
 
 /**
  * Asks the AI provider for a summary of the thread, and returns it as a result that is not stored yet. Returns null if
- * the thread is too short to need a summary.
+ * the thread has too little to summarise.
  */
 export async function buildSummary(
   ai: AiProvider,

@@ -5,7 +5,7 @@ import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { Thread } from "./model.ts";
 import type { BuildingDetails } from "./provider.ts";
 
-/** Loads the display names of the given users. Deleted accounts are left out. */
+/** Loads the display names of the first 100 given users. Deleted accounts are left out. */
 export type NameLoader = (
   userIds: readonly (string | null)[],
 ) => Promise<readonly string[]>;

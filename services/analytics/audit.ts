@@ -1,7 +1,6 @@
 /**
  * The audit log in which a building's managers see who changed what. It is derived from events, so it records changes
- * from all services. Unlike the event log, it never expires. The only free text in it is the reason that an operator
- * gives for an intervention.
+ * from all services. Unlike the event log, it never expires, so only selected fields of each event are copied into it.
  */
 import type { EventName } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";

@@ -82,8 +82,8 @@ export const events = {
   // it sends the e-mail.
   "staff_invitation.created": event({ ...invitationFields, role: StaffRole }),
   "manager_invitation.created": event(invitationFields),
-  // Somebody has tried to register an address that already has an account. Only the account's owner is informed, by
-  // e-mail.
+  // Somebody has tried to register, or change to, an address that already has an account. Only the account's owner is
+  // informed, by e-mail.
   "registration.repeated": event({
     registrationId: Id,
     userId: Id,
@@ -92,8 +92,9 @@ export const events = {
   // Somebody has used "forgot password" with this account's address. The token is secret, so the notifications service
   // fetches it instead of reading it from the event.
   "password_reset.created": event({ resetId: Id, userId: Id }),
-  // A user has asked to change their e-mail address. `isFree` is true if no verified account uses the new address. In
-  // that case, the old and the new address each get a confirmation e-mail. The event contains no addresses or tokens.
+  // A user or an administrator has asked to change an account's e-mail address. `isFree` is true if no verified account
+  // uses the new address. In that case, the old and the new address each get an e-mail. The event contains no addresses
+  // or tokens.
   "email_change.created": event({ changeId: Id, userId: Id, isFree: Type.Boolean() }),
   "user.second_factor_changed": event({
     userId: Id,

@@ -15,7 +15,7 @@ export const EndpointDisabledError = conflict(
 );
 
 /**
- * Thrown if a webhook endpoint did not respond with a 2xx status, so that the delivery job is retried. The status or
- * network error of each attempt is stored in the delivery's field `tries`.
+ * Thrown if a webhook endpoint responded with neither a 2xx status nor 410 (Gone), so that the delivery job is retried.
+ * The status or network error of each attempt is stored in the delivery's field `tries`.
  */
 export const NotTakenError = failure("WEBHOOK_NOT_TAKEN");

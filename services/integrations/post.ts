@@ -1,7 +1,7 @@
 /**
- * Sends webhook requests to external servers. Private addresses are rejected when the connection is made, after DNS
- * resolution, so a host name can't lead to the internal network even if its DNS record changes. Redirects are not
- * followed.
+ * Sends webhook requests to external servers. By default, private addresses are rejected when the connection is made,
+ * after DNS resolution. So a host name can't lead to the internal network, even if its DNS record changes. Redirects
+ * are not followed.
  */
 import { request as requestHttp } from "node:http";
 import { request as requestHttps } from "node:https";

@@ -46,7 +46,10 @@ const withUnavailable = <S extends TObject>(schema: S) =>
 
 const Queue = Type.Object({
   name: Type.String(),
-  /** The number of messages that are ready for delivery, or null if the queue does not exist. */
+  /**
+   * The number of messages that wait in the queue, or null if the queue does not exist. For a retry queue, it includes
+   * the messages whose delay is over, but that RabbitMQ has not yet moved back.
+   */
   messages: nullable(Type.Integer()),
   consumers: nullable(Type.Integer()),
 });

@@ -42,7 +42,7 @@ const MAX_CANDIDATES = 500;
  * tries synonyms and corrects typing errors.
  */
 const ENOUGH_HITS = 20;
-/** When a search accepts documents with any of several words, at most this many documents are loaded for each word. */
+/** When a search accepts documents with any of several words, this is the limit for each lookup of one word. */
 const MAX_CANDIDATES_PER_WORD = 100;
 
 export interface Search {

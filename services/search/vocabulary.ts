@@ -186,8 +186,8 @@ const MAX_STEM_MATCHES = 1_000;
 
 /**
  * Finds words that begin with one of the stems in `starts`, or end with one of the stems in `ends` plus up to three
- * letters. The shortest words come first, so that the limit cuts off only long compounds. The stems consist of letters,
- * so they need no escaping in the regular expression.
+ * letters. The shortest words come first, so that the limit cuts off the longest, which are usually compounds. The
+ * stems consist of letters, so they need no escaping in the regular expression.
  */
 export async function findByStems(
   words: Collection<WordDoc>,

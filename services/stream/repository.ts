@@ -120,8 +120,8 @@ export function loadVisibleEntries(
 }
 
 /**
- * Returns true if all stream entries after the position `after` still exist. Checking the very next entry is enough: if
- * it is younger than `RESUME_WINDOW_MS`, no later entry can have expired.
+ * Returns true if a client can resume its stream after the position `after` without missing an entry. Checking the very
+ * next entry is enough: if it exists and is younger than `RESUME_WINDOW_MS`, no later entry can have expired.
  */
 export async function canResumeAfter(
   db: Db,

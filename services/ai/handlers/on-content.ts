@@ -1,6 +1,6 @@
 /**
- * Analyses new and edited texts. The built-in rules run in the handler's transaction, so their findings take effect
- * immediately. The language model and the external AI provider are slow, so they run in background jobs.
+ * Analyses new and edited texts. The built-in rules run in the handler's transaction, so any abuse or urgency that they
+ * find is stored immediately. The language model and the external AI provider are slow, so they run in background jobs.
  */
 import type { BatchHandler, HandlersOf, IncomingEvent, Tools, Tx } from "#backbone";
 import { buildRecord, typedKeys } from "#backbone/basics";

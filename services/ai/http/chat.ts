@@ -1,7 +1,7 @@
 /**
  * A client for OpenAI's chat-completions API, which many AI providers support. Each request asks for one JSON answer,
- * has a timeout, is retried once after a transient error, and counts against a daily token budget. While the provider
- * is unavailable, requests fail without being sent.
+ * has a timeout, and counts against a daily token budget. It is retried once after a failure such as a network error or
+ * a 5xx status. While the provider is unavailable, requests fail without being sent.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import Type, { type Static, type TSchema } from "typebox";

@@ -74,8 +74,8 @@ export function createMask(
 }
 
 /**
- * Returns the forms in which an address may occur in a text: the whole address and each of its lines, with and without
- * numbers. For example, "Birch Road 5, 10115 Berlin" includes "Birch Road" and "Berlin".
+ * Returns the forms in which an address may occur in a text: the whole address and each part between commas or line
+ * breaks, with and without numbers. For example, "Birch Road 5, 10115 Berlin" includes "Birch Road" and "Berlin".
  */
 const splitAddress = (address: string): string[] =>
   [address, ...address.split(/[,\n]/)].flatMap((part) => [

@@ -1,6 +1,6 @@
 /**
  * Implements moderation, triage, summaries and answers with an external AI provider. Personal data are masked in each
- * request, and each result is checked against the texts that were sent.
+ * request. Summaries and answers are checked against the texts that were sent.
  */
 import Type from "typebox";
 import { excerpt } from "#backbone/basics";

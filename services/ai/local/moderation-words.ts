@@ -9,8 +9,8 @@ import type { ContextualPhrase } from "#shared/text/phrase-finder";
 /** The words from the npm package `obscenity` that are flagged in a text of any language. */
 export const ALWAYS_PROFANE = ["fuck", "cunt", "nigger"];
 /**
- * The words from the npm package `obscenity` that are flagged only in an English sentence. The package's remaining
- * words are never flagged, because they are also names, animals, tools or words of other languages.
+ * The words from the npm package `obscenity` that are flagged only in an English sentence. The package's matches of
+ * other words are ignored, because many are also names, animals, tools or words of other languages.
  */
 export const PROFANE_IN_ENGLISH = [
   ...["africoon", "arabush", "bastard", "bitch", "blowjob", "boonga", "chingchong"],
@@ -84,7 +84,7 @@ const HATE: readonly ContextualPhrase[] = [
 
 /**
  * Phrases that show that a text warns of a fraud, such as "beware". A warning often repeats the fraudster's words, such
- * as "our bank details have changed", so a text with one of these phrases is not flagged as fraud.
+ * as "our bank details have changed", so those words are ignored if one of these phrases is nearby.
  */
 const FRAUD_WARNING = `scam*/fraud*/phishing/fake/beware | never ask/send/share/give | dont/not pay/send/share
   betrug*/betrüg*/gefälscht*/vorsicht | niemals
@@ -121,10 +121,7 @@ export const LURES = `earn/make money/cash | crypto/bitcoin/casino | guaranteed 
   geld verdienen | krypto*/kasino | hier klicken | ohne schufa | garantierte* gewinn*/rendite
   заробіток/заробляй*/крипт*/біткоїн*/казино | тисни/натисни тут | кредит без`;
 
-/**
- * Common words that exist only in English (`ENGLISH`) or only in German (`GERMAN`). They are counted to guess the
- * language of a text.
- */
+/** Common words of English (`ENGLISH`) and of German (`GERMAN`). They are counted to guess the language of a text. */
 export const ENGLISH =
   "the/is/are/you/your/youre/and/of/that/this/what/with/my/it/he/she/they/have/not/to/for/stupid/such";
 export const GERMAN =

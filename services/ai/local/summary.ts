@@ -52,9 +52,9 @@ export function summarise(parts: readonly ThreadPart[]): Summary | null {
 
 /**
  * Quotes up to two comments that show the current state of the discussed matter. The first is the latest comment with a
- * news keyword, such as "fixed" or "postponed". The second is the last informative comment after that one, because
- * keywords can miss news. If there is no later informative comment, the second is the previous comment with a news
- * keyword.
+ * news keyword, such as "fixed". The second is the last informative comment after it, because keywords can miss news,
+ * or else the previous comment with a news keyword.
+ * If no comment has such a keyword, the last informative comment and the last comment that names a day are quoted.
  */
 function quoteOutcomes(comments: readonly ThreadPart[]): ThreadPart[] {
   const statements = comments.map(({ text }) =>

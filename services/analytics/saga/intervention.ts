@@ -14,7 +14,10 @@ const describeWait = (wait: Wait | null): string => {
   return `it waits for ${wait.for}${wait.until === null ? "" : ` until ${wait.until}`}`;
 };
 
-/** Returns whether one of a saga's events has promised a refund, and no later event has reported that refund. */
+/**
+ * Returns whether one of a saga's events has promised a refund that is still open. A later event closes the promise if
+ * it ends the saga or sets what the saga waits for, as `refund.issued` does.
+ */
 export function isRefundOutstanding(events: readonly EventDoc[]): boolean {
   const lastStep = events
     .map(({ eventType, payload, timestamp }) =>

@@ -5,8 +5,8 @@ import { FILE_LINK_PATH } from "./files.ts";
 
 /**
  * Returns the posts with an added `coverUrl`, a link to each post's first picture. One query finds all pictures. The
- * input is the posts' API responses, not the stored posts: the response for a hidden or removed post lists no files, so
- * that post gets no cover picture.
+ * input is the posts' API responses, not the stored posts: if the caller may not read a post, its response lists no
+ * files, so that post gets no cover picture.
  */
 export async function addCoverUrls<T extends { files: readonly { id: string }[] }>(
   context: { store: { db: Db }; now: Date },

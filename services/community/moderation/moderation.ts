@@ -74,7 +74,10 @@ const REASON_WEIGHTS: Readonly<Record<FlagReason, number>> = {
   hate: 3,
   violence: 3,
 };
-/** When the weights of a text's open reports add up to this score, the text is hidden until a moderator decides. */
+/**
+ * When the weights of a text's open reports add up to this score, the text is hidden until a moderator decides.
+ * Announcements, emergencies and approved texts stay visible.
+ */
 export const AUTO_HIDE_SCORE = 5;
 
 export interface Reporter {
@@ -86,8 +89,9 @@ export interface Reporter {
 }
 
 /**
- * Returns the weight of a report, which depends on its reason and its reporter. Reports by staff count double. A report
- * counts half if at least three of the reporter's earlier reports were dismissed, and more were dismissed than upheld.
+ * Returns the weight of a report, which depends on its reason and its reporter. Reports by staff count double. Anybody
+ * else's report counts half if at least three of their earlier reports were dismissed, and more were dismissed than
+ * upheld.
  */
 export function computeFlagWeight(
   reason: FlagReason,

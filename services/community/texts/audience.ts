@@ -122,9 +122,9 @@ type VisibilityFields = Pick<
 >;
 
 /**
- * Returns whether a viewer may see a post. Managers see all posts of their building, and authors see their own. Other
- * people see a post if it is addressed to them and not hidden. A post to a unit is addressed to the residents who
- * already lived there when the post was published.
+ * Returns whether a viewer may see a post. Managers see all posts of their building, and authors see their own while
+ * they belong to the building. Other people see a post if it is addressed to them and not hidden. A post to a unit is
+ * addressed to the residents who already lived there when the post was published.
  */
 export function canSee(
   {

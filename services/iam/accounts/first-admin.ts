@@ -67,7 +67,7 @@ export async function ensureFirstAdmin(backbone: Backbone): Promise<void> {
       publishCreated(tx, user);
     });
   } catch (error) {
-    // Ignores the error that the address is already registered, because it means that another node has created the
+    // Ignores the error that the address is already registered. It normally means that another node has created the
     // administrator first.
     if (!(error instanceof EmailTakenError)) throw error;
   }

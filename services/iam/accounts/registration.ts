@@ -1,7 +1,7 @@
 /**
  * Registers accounts. If the address already has a verified account, that account stays as it is, and its owner gets an
- * e-mail. An unverified account is overwritten by the latest registration, and only that registration's e-mail can
- * verify it. So the address's owner never verifies an account whose password a stranger has chosen earlier.
+ * e-mail. An unverified account is overwritten by a new registration, because a stranger may have chosen its password.
+ * Only the new registration's e-mail can then verify the account.
  */
 
 import type { Tx } from "#backbone";
@@ -15,7 +15,10 @@ import {
 import { newUser, type Registration, type UserDoc } from "../model.ts";
 import { changeUser, endSessions, insertUser, users } from "../repository.ts";
 
-/** The minimum time between two e-mails that tell a user that their address was registered again. */
+/**
+ * The minimum time between two repeated registrations of an address, each of which sends an e-mail. A registration that
+ * comes sooner is ignored.
+ */
 const MIN_NOTICE_INTERVAL_MS = 10 * 60_000;
 
 /**

@@ -58,8 +58,8 @@ export function checkMayInvite(actor: Actor, invitedRole: InvitedRole): void {
 }
 
 /**
- * Loads a user who has a role or a residency in one of the manager's buildings. The restriction keeps managers from
- * looking up strangers by id, and does not apply to administrators.
+ * Loads a user who has a role, or a current or former residency, in one of the manager's buildings. The restriction
+ * keeps managers from looking up strangers by id, and does not apply to administrators.
  * @throws NotFoundError
  */
 export async function loadManagedUser(

@@ -72,8 +72,8 @@ export const consumeChallenge =
     })) !== null;
 
 /**
- * Builds the WebAuthn relying party from the settings. Passkeys can be used from the app (APP_URL) and from this
- * server's own pages (PUBLIC_URL).
+ * Builds the WebAuthn relying party from the settings. Passkeys are bound to the host name of APP_URL, or of PUBLIC_URL
+ * if APP_URL is not set. The origins of both URLs are accepted.
  */
 export function buildRelyingParty(env: {
   APP_URL: string;

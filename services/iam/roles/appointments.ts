@@ -1,6 +1,6 @@
 /**
- * Grants and revokes roles, and updates the deputies and invitations that depend on them. Routes, event handlers and
- * invitations all use these functions, so a role change always has the same effects.
+ * Grants and revokes roles, and updates the deputies and invitations that depend on them. The routes for roles, the
+ * event handlers and the invitations share these functions, so their role changes have the same effects.
  */
 import type { Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";

@@ -1,7 +1,7 @@
 /**
  * Manages the Ed25519 keys that sign tokens, and the secret from which refresh tokens are derived. They are stored in
- * MongoDB, so that all nodes share them. The newest key signs. A replaced key stays valid for 25 hours unless it is
- * revoked, which is longer than any signed token lives.
+ * MongoDB, so that all nodes share them. The newest key signs, unless JWT_PRIVATE_KEY is set. After a rotation, the old
+ * key stays valid for 25 hours unless it is revoked. That is longer than any signed token lives.
  */
 import {
   createHash,
@@ -139,8 +139,8 @@ export class Keyring {
   }
 
   /**
-   * Creates a new signing key.
-   * @param revoke if true, all older keys become invalid at once, as is needed after a leak
+   * Creates and stores a new signing key. If JWT_PRIVATE_KEY is set, that key remains the signing key.
+   * @param revoke if true, all older stored keys become invalid at once, as is needed after a leak
    */
   async rotate(now: Date, revoke: boolean): Promise<void> {
     const privateKey = newPrivateKey();

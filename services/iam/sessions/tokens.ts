@@ -39,8 +39,8 @@ export class Tokens {
   }
 
   /**
-   * Signs an access token. It contains only the user and the session. Roles are loaded for each request, so that a
-   * change applies at once.
+   * Signs an access token. It identifies the user and the session, but contains no roles. Roles are looked up when the
+   * token is used, so a change applies within a second.
    */
   signAccess(
     { userId, sessionId, sessionVersion }: AccessClaims,

@@ -6,8 +6,8 @@ import { type StreamedEventName, toEntry } from "../model.ts";
 import { addEntries, forgetPerson } from "../repository.ts";
 
 /**
- * Stores a stream entry for each event. All event types share this batch handler, so that events which arrive together
- * get their positions with one update of the counter.
+ * Stores a stream entry for each event. All event types except `user.deleted` share this batch handler, so that events
+ * which arrive together get their positions with one update of the counter.
  */
 const addToStream: BatchHandler<StreamedEventName, "stream"> = {
   lingerMs: 100,

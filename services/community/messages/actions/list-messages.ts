@@ -5,8 +5,8 @@ import { findConversation } from "../../texts/access.ts";
 import { viewMessage } from "../../views.ts";
 
 /**
- * Lists the messages of a conversation that the caller has sent or received. A blocked sender's messages are left out,
- * because the caller is not in their `recipientIds`.
+ * Lists the messages of a conversation that the caller has sent or received. Messages that were sent during a block are
+ * left out, because the caller is not in their `recipientIds`.
  */
 export const listMessages = implement(
   "community.listMessages",
