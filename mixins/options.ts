@@ -70,8 +70,9 @@ export interface BackboneOptions {
    */
   plain?: boolean | undefined;
   /**
-   * For tests. Runs every transaction's callback twice and commits only the second run, as happens after a write
-   * conflict. This reveals side effects that are not safe to retry. Default: false.
+   * For tests. Runs each transaction's callback twice and commits only the second run, as happens after a write
+   * conflict. This reveals side effects that are not safe to retry. Transactions with `retry: false` still run once.
+   * Default: false.
    */
   strict?: boolean | undefined;
   /**
@@ -106,8 +107,8 @@ export interface BackboneOptions {
   omitServices?: readonly string[] | undefined;
   /**
    * Returns the id of the user who makes a call. The id is stored with events, audit entries and idempotency keys. If
-   * it returns undefined, operator actions such as replays are rejected. Default: the id in `ctx.meta.user`, or `system` if
-   * there is no user.
+   * it returns undefined, operator actions such as replays are rejected. Default: the id in `ctx.meta.user`, a hash of
+   * that object if it has no id, or `system` if there is no user.
    */
   actorOf?: ((ctx: Context) => string | undefined) | undefined;
   /**

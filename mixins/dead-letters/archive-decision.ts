@@ -21,7 +21,7 @@ export type StoredBody = Pick<DeadLetter, "body" | "bodyEncoding" | "bytes">;
  * Decides whether a message from a dead-letter queue creates a new dead letter, reopens the stored one, or is dropped.
  * @param storedDeadLetter the dead letter of the same consumer and event, or null
  * @param isHandled whether the consumer has already handled the event successfully
- * @param isCorrected whether the message's body differs from every body that `storedDeadLetter` has had
+ * @param isCorrected whether the message counts as the sender's correction of the event, with a new body
  */
 export function decideArchiving(
   storedDeadLetter: DeadLetter | null,

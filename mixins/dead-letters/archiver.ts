@@ -132,7 +132,9 @@ export class DeadLetterArchiver implements Worker {
     void this.#resolveHandledDeadLetters();
   }
 
-  /** Stops consuming and waits for the current batch. All other received messages go back to the queue. */
+  /**
+   * Stops consuming, and waits up to 8 seconds for the current batch. All other received messages go back to the queue.
+   */
   async stop(): Promise<void> {
     if (this.#prober.state === "stopped") return;
     this.#options.backbone.activity.workers.delete(this);

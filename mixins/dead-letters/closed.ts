@@ -60,9 +60,9 @@ const emptyArchiveCache = new WeakMap<
 export const waitForCacheExpiry = (): Promise<void> => delay(EMPTY_ARCHIVE_CACHE_MS);
 
 /**
- * Throws if one of the events has been given up: an operator has discarded its dead letter, or the handler's
- * `onDeadLetter` function has run for it.
- *
+ * Rejects the events that have been given up: an operator has discarded their dead letter, or the handler's
+ * `onDeadLetter` function has run for them. An operator's replay passes, and so can the sender's correction of a
+ * discarded event.
  * Call this after the handler's transaction has inserted the events' ids into the inbox collection. The transaction of
  * `onDeadLetter` writes the same ids, so it can't commit between this check and the handler's commit.
  * @throws LetterClosed for an exact copy of such an event

@@ -148,8 +148,8 @@ export interface AuditEntry {
   /** Who acted: a user's id, `operator:<account>` for the REPL, or `system:<service>` for an automatic change. */
   actorId: string;
   /**
-   * The details of the change: the changed fields of an edit, the outbox row's id of a replay, or the reason for a
-   * discard. If the change was part of a bulk operation, it also has the operation's id.
+   * The details of the change, such as the changed fields of an edit, the outbox row's id of a replay, or the reason
+   * for a discard. If the change was part of a bulk operation, it also has the operation's id.
    */
   detail: Record<string, unknown>;
 }

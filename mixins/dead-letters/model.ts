@@ -13,7 +13,8 @@ export type Verb = "edit" | "replay" | "discard" | "restore";
 
 const TRANSITIONS: Record<DeadLetterStatus, Partial<Record<Verb, DeadLetterStatus>>> = {
   open: { edit: "open", replay: "replaying", discard: "discarded" },
-  // Nothing is allowed during a replay, because the handler may be about to succeed.
+  // No action is allowed during a replay, because the handler may be about to succeed. The exception is a replay with
+  // `force`, which `decideReplay` allows.
   replaying: {},
   discarded: { restore: "open" },
   resolved: {},

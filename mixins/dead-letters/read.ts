@@ -114,8 +114,8 @@ function parseCursor(cursor: string): { at: Date; id: string } {
 }
 
 /**
- * Counts the dead letters by their cause (`fingerprint`), largest group first. Unless the filter names a status, only
- * open dead letters are counted.
+ * Counts the dead letters by their cause (`fingerprint`), and returns the 200 largest groups, largest first. Unless the
+ * filter names a status, only open dead letters are counted.
  */
 export async function groupDeadLetters(
   archive: Archive,
@@ -178,7 +178,10 @@ export async function loadDeadLetter(
   return deadLetter;
 }
 
-/** Returns a dead letter with the errors of its attempts, its audit entries, and the result of validating its body. */
+/**
+ * Returns a dead letter with the errors of its attempts, its first 200 audit entries, and the result of validating its
+ * body.
+ */
 export async function showDeadLetter(
   archive: Archive,
   { id }: DeadLetterParams<"show">,

@@ -18,7 +18,8 @@ import { type PartialEnvelope, parseEnvelopeFields } from "./incoming.ts";
 /**
  * Enqueues the outbox row that sends the event again, and returns the change to the dead letter, which the caller must
  * store.
- * @throws DeadLetterStateError, NotReplayableError or InboxExpiredError if the replay is not allowed
+ * @throws DeadLetterStateError, ReplayUnderWayError, NotReplayableError or InboxExpiredError if the replay is not
+ * allowed
  */
 export async function prepareReplay(
   archive: Archive,

@@ -2,9 +2,8 @@
  * Runs a command (a request that changes data) only once for each idempotency key. The response is stored in the
  * command's own transaction, so a repeated request gets the same response even if the process has crashed after the
  * commit. A key applies to one caller and one action.
- *
- * A rejected request stores nothing, because it has changed nothing, so a repeated request runs again. If a response
- * may be shown only once, only the key is stored, and a repeated request is rejected.
+ * A request that fails before any commit stores nothing, so a repeated request runs again. If a response may be shown
+ * only once, only the key is stored, and a repeated request is rejected.
  */
 
 import { createHash } from "node:crypto";

@@ -167,7 +167,7 @@ export class JobPool {
   }
 
   /**
-   * Claims and starts jobs until the pool is full, or no due job is left.
+   * Claims and starts jobs until the pool is full, its rate limit is exhausted, or no due job is left.
    * @returns false if a query to MongoDB has failed, in which case the next poll tries again
    */
   async #claimAll(): Promise<boolean> {

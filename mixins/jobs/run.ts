@@ -55,7 +55,7 @@ import {
 const RESULT_LINGER_MS = 10;
 /** The time limit for storing a job's result. It equals MongoDB's own limit for a transaction. */
 const RESULT_TIMEOUT_MS = 60_000;
-/** A job's failures are logged only from the third one on, because a few failures are normal. */
+/** A job's retries are logged only from its third failure on, because a few failures are normal. */
 const MIN_FAILURES_TO_LOG = 3;
 /** A job that is waiting for an event (`waitsFor`) is postponed by this time, and then checks again. */
 const EVENT_RECHECK_MS = 10_000;
@@ -333,6 +333,7 @@ export class JobRun<O extends string> {
   /**
    * Lets the job fail permanently, and stores the result of its type's `giveUp` function. If `giveUp` fails too, the
    * job still ends, and is kept for an operator even with `keepFailed: false`.
+   * @throws an outage or a write conflict. The job then stays, and runs again when its lease expires
    */
   async #giveUp(failures: number, error: unknown): Promise<void> {
     const { logger, store } = this.#tools;

@@ -6,8 +6,8 @@
 /** The minimum time for which the result of a search is reused. */
 const MIN_CACHE_MS = 1_000;
 /**
- * After a search, the next search must wait this many times as long as the search took. So at most a quarter of the
- * time is spent on searching.
+ * After a search, the next search must wait this many times as long as the search took, up to `MAX_COOLDOWN_MS`. So
+ * normally at most a quarter of the time is spent on searching.
  */
 const COOLDOWN_FACTOR = 3;
 /**

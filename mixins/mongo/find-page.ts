@@ -78,8 +78,8 @@ export async function findPage<D extends Document & { _id: string }, T>(
 }
 
 /**
- * Returns one page of the documents that have changed since `updatedSince`. The oldest change comes first, so a client
- * that reads all pages misses no change.
+ * Returns one page of the documents that have changed since `updatedSince`. The oldest change comes first, so a
+ * document that changes while a client reads the pages moves to a later page.
  */
 async function findChangedPage<D extends Document & { _id: string }, T>(
   collection: ReadableCollection<D>,

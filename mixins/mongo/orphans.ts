@@ -43,8 +43,9 @@ export function selectOrphanedSessions(
 const lastCheckTimes = new WeakMap<MongoClient, number>();
 
 /**
- * Aborts the open transactions of crashed processes, and returns their number. It never rejects. If the MongoDB user
- * may not see or kill those sessions, they stay open until MongoDB's own time limit.
+ * Aborts the open transactions of crashed processes, and returns their number. It does nothing within 250 ms of its
+ * last search, and never rejects. If the MongoDB user may not see or kill those sessions, they stay open until
+ * MongoDB's own time limit.
  */
 export async function abortOrphanedTransactions(client: MongoClient): Promise<number> {
   const now = performance.now();

@@ -1,7 +1,7 @@
 /**
- * Adds a default time limit to every read of a database, unless the read sets its own `maxTimeMS`. Reads in a
- * transaction are left alone, because MongoDB ends a transaction after a minute by default. Only the relay reads
- * without a limit, because it may have to process a long backlog.
+ * Adds a default time limit to the reads of a database's collections, unless a read sets its own `maxTimeMS`. Reads in
+ * a transaction are left alone, because MongoDB ends a transaction after a minute by default. The relay reads the
+ * outboxes without this limit, because it may have to process a long backlog.
  */
 import type { Collection, CollectionOptions, Db } from "mongodb";
 import { MAX_TIME_MS } from "./client.ts";

@@ -9,8 +9,9 @@ const RETRY_MS = 2_000;
 
 /**
  * Connects to MongoDB, and retries until a primary responds.
- * @throws immediately if the login is rejected, a certificate is invalid, the server is standalone, or `signal` is
- * aborted
+ * @param signal stops the retries, but does not interrupt an attempt that is running
+ * @throws without a retry if the login is rejected, a certificate is invalid, or the server is of the wrong kind, such
+ * as standalone
  */
 export async function waitForMongo(
   client: MongoClient,

@@ -1,5 +1,5 @@
 /**
- * Runs and retries all transactions: those of actions, event handlers, jobs and the library itself. The driver's
+ * Runs and retries the transactions of actions, event handlers, jobs and the library itself. The driver's
  * `withTransaction` is not used, because it reuses one session for all attempts, retries for 120 s, and does not always
  * report an unknown commit outcome.
  */
@@ -35,7 +35,7 @@ const ORPHAN_CHECK_AFTER_MS = 100;
 type Work<R> = (session: ClientSession, run: CallbackRun) => Promise<R>;
 
 export interface RunOptions {
-  /** How long the transaction is retried, in milliseconds. No new attempt starts afterwards. Default: 5,000. */
+  /** How long the transaction is retried after transient errors, in milliseconds. Default: 5,000. */
   deadlineMs?: number;
   /** How long the transaction is retried after write conflicts, in milliseconds. Default: `deadlineMs`. */
   conflictRetryMs?: number;
@@ -70,7 +70,8 @@ export interface RunOptions {
 /**
  * Runs `work` in a transaction, and retries it after transient errors. `work` may therefore run several times, unless
  * `runsOnce` is set.
- * @throws CommitUnknownError if the commit's outcome is unknown. After any other error, nothing was committed
+ * @throws CommitUnknownError if the commit's outcome is unknown. After any other error, nothing was committed, unless
+ * `work` itself has committed through the session
  */
 export async function withTransaction<R>(
   client: MongoClient,

@@ -21,7 +21,10 @@ export interface JobDoc<D extends object = object> extends Doc {
   data: D;
   /** The earliest time at which the job may start. */
   dueAt: Date;
-  /** How often the job has been started. */
+  /**
+   * How often the job has been started. A start is subtracted again if the job was only postponed, for example by an
+   * outage.
+   */
   attempts: number;
   /**
    * The number of failures that the job itself has caused. Crashes of the process don't count. It is absent in jobs of
@@ -50,7 +53,10 @@ export interface JobDoc<D extends object = object> extends Doc {
    * scheduled it. It is absent in jobs of earlier releases.
    */
   isTimer?: boolean;
-  /** The request id, user and trace of the transaction that scheduled the job. The job's events carry them too. */
+  /**
+   * The request id, user and trace of the transaction that scheduled the job. The job's events carry this request id
+   * and trace, but name the service as their actor.
+   */
   cause: EventMeta;
   lastError: { code: string; message: string; place?: string; at: Date } | null;
   /**
@@ -82,7 +88,7 @@ export interface NewJob<D extends object = object> {
   dueAt?: Date;
   /** The waiting line (lane) for the job. It must belong to one of the service's pools. Default: the default lane. */
   lane?: string;
-  /** The request id, user and trace that the job's events carry. Default: those of the transaction. */
+  /** The request id, user and trace that are stored with the job. Default: those of the transaction. */
   cause?: EventMeta;
   /**
    * Set it if the key contains an id that this transaction has generated. The key can't exist yet, so a plain insert is

@@ -1,7 +1,7 @@
 /**
- * The entry point for all transactions that commit application data together with events. Inside another transaction,
- * the function joins that transaction, and otherwise a new one begins. The function may run several times, so it must
- * have no effects outside MongoDB.
+ * The entry point for a service's transactions, such as those of `this.transaction`. Inside another transaction, the
+ * function joins that transaction, and otherwise a new one begins. The function may run several times, so it must have
+ * no effects outside MongoDB.
  */
 
 import type { Context } from "moleculer";
@@ -117,8 +117,8 @@ export interface KeyedMeta {
    */
   $idempotencyOf?: { action: string; key: string };
   /**
-   * Set to the idempotency key after any commit during the call, also in a called action. It tells the action that owns
-   * the key that running again would repeat a change.
+   * Set to the idempotency key when a transaction of the call has committed a write, also in a called action. It tells
+   * the action that owns the key that running again would repeat a change.
    */
   $idempotencyCommitted?: string;
 }

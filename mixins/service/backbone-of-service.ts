@@ -36,8 +36,8 @@ export const createTools = (service: Service): Tools<never> => ({
 });
 
 /**
- * Builds the metadata for the events that a call publishes: its request id, user and trace. Without a call or a user,
- * the user is `system:{service}`.
+ * Builds the metadata for the events that a call publishes: its request id, user and trace. The user is
+ * `system:{service}` if there is no call, or if the option `actorOf` returns no user.
  */
 export function buildCause(service: Service, ctx: Context | null | undefined): EventMeta {
   const serviceActorId = `system:${normalizeServiceName(service)}`;

@@ -85,8 +85,9 @@ function findApplicationAction(schema: unknown, name: string): unknown {
 }
 
 /**
- * A `merged` hook that restores an application's own action if it has the same name as a job action, such as
- * `failedJobs.list`. Moleculer's merge would otherwise replace that action, or give it the library's visibility.
+ * A `merged` hook that restores an application's own action if it has the same name as a job action other than
+ * `jobsState`, such as `failedJobs.list`. Moleculer's merge would otherwise replace that action, or give it the
+ * library's visibility.
  */
 export function keepApplicationActions(
   this: Service,

@@ -41,8 +41,8 @@ export async function checkCollections(service: Service): Promise<void> {
 }
 
 /**
- * Runs the start checks, and then loads and saves the identity of the installation, which is the set of nodes that
- * share the relay's database.
+ * Runs the start checks. If the node uses RabbitMQ and has services, it then loads and saves the identity of the
+ * installation, which is the set of nodes that share the relay's database.
  * @throws SetupError if a check fails
  */
 export async function joinInstallation(backbone: Backbone): Promise<void> {

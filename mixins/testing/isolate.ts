@@ -55,7 +55,7 @@ export interface Isolated {
     payload: object,
     options?: DeliverOptions,
   ): Promise<DeliveryResult>;
-  /** Returns all events that the service has published, oldest first. */
+  /** Returns the events in the service's outbox, oldest first. A delayed event appears only once it is due. */
   published(): Promise<Envelope<Untyped>[]>;
   /**
    * Waits until the service has no job that is running or due.

@@ -33,8 +33,8 @@ export class NotSettledError extends Error {
 const POLL_INTERVAL_MS = 5;
 
 /**
- * Waits until the brokers have published and handled all events, and have no job that is running or due. Use it in
- * tests instead of sleeping.
+ * Waits until the brokers have published and handled all events, and have no job that is running or due. It does not
+ * wait for events that can't be published, or that no queue is bound for. Use it in tests instead of sleeping.
  * @throws NotSettledError at the deadline. Its message says what is still busy
  */
 export function settled(

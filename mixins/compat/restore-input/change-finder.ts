@@ -196,7 +196,8 @@ export const invert = (change: Change): Change => ({
 
 /**
  * Whether the retry of a transaction has made the same change again, after the change was undone. Dates and generated
- * ids differ on every retry, so for those any value other than the old one counts as a repetition.
+ * ids differ on every retry. So for a date, or a possible id in a field that was empty, any value other than the old
+ * one counts as a repetition.
  */
 export function wasRepeated(change: Change): boolean {
   const { owner, key, before, after } = change;

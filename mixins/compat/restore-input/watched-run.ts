@@ -16,8 +16,8 @@ import {
 import type { Task } from "./run-as-task.ts";
 
 /**
- * Changes to the call's input whose author is unknown, because several transaction callbacks had run before the input
- * was compared. They are grouped by the changed object.
+ * Changes to the call's input whose author is unknown, because several transactions were active before the input was
+ * compared. They are grouped by the changed object.
  */
 type UnattributedChanges = Map<WatchedObject, Change[]>;
 

@@ -1,6 +1,7 @@
 /**
- * Sends buffered writes to several collections. That takes one command on MongoDB 8, and one command for each
- * collection on older servers. In both cases, a failed write throws the same error as if it had been sent alone.
+ * Sends buffered writes to several collections. MongoDB 8 can take the writes to all collections in one command,
+ * whereas older servers need separate commands for each collection. In both cases, a failed insert that was awaited
+ * throws the same error as if it had been sent alone.
  */
 import {
   type AnyBulkWriteOperation,

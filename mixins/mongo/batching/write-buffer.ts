@@ -1,10 +1,9 @@
 /**
  * Buffers a transaction's writes and sends them together, because each command costs the driver and MongoDB much more
  * than each document does.
- *
- * Writes whose results nobody reads are always buffered. An awaited insert is buffered too ("deferred"), because its
- * result is known in advance if it succeeds. If a deferred insert fails, the transaction's function runs again, with
- * every insert sent immediately.
+ * The writes of `collection.later`, which return no result, are always buffered. An awaited insert is usually buffered
+ * too ("deferred"), because its result is known in advance if it succeeds. If a deferred insert fails, the
+ * transaction's function runs again, with every insert sent immediately.
  */
 import type { Collection, Db, Document } from "mongodb";
 import { affectsAllOperations, isDuplicateKey } from "../../util/errors/failure.ts";

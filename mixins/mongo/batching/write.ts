@@ -1,6 +1,6 @@
 /**
- * Defines a buffered write, and converts the error of a bulk command to the error that the write would have caused
- * alone.
+ * Defines a buffered write, and converts the error of a bulk command to the error that an awaited insert would have
+ * caused alone.
  */
 import {
   type BulkWriteResult,
@@ -44,7 +44,8 @@ export const getWriteIdentity = (write: Write): Document =>
 export const duplicateKeyMessages = new WeakMap<Document, string>();
 
 /**
- * Throws the error of a bulk command in the form that the driver would have used if the write had been sent alone.
+ * Throws the error of a bulk command. If the rejected write is an awaited insert, the error gets the form that the
+ * driver would have used if that insert had been sent alone.
  * @param write the write that MongoDB has rejected, if it is known
  */
 export async function throwAsSingleWriteError(

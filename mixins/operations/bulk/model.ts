@@ -1,4 +1,7 @@
-/** The rules of bulk operations, which replay, discard or restore many dead letters. All functions here are pure. */
+/**
+ * The rules of bulk operations, which replay, discard or restore many dead letters. The functions here don't access the
+ * database.
+ */
 
 import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
 import { later } from "../../util/time/clock.ts";

@@ -21,8 +21,9 @@ import { formatAgo } from "./ui.js";
 const LOAD_TIMEOUT_MS = 15_000;
 
 /**
- * The pause before a refresh is stretched to this multiple of the last request's duration, so that an open page can't
- * keep a slow server busy. For example, a request of 3 seconds is followed by a pause of at least 15 seconds.
+ * The pause before a refresh is stretched to this multiple of the last request's duration, up to 20 seconds, so that an
+ * open page can't keep a slow server busy. For example, a request of 3 seconds is followed by a pause of at least 15
+ * seconds.
  */
 const REFRESH_DELAY_FACTOR = 5;
 const MAX_EXTENDED_DELAY_MS = 20_000;
