@@ -20,8 +20,8 @@ export const AddressNotDeadError = conflict(
   "No address of this channel is disabled.",
 );
 
-// The following errors say why a message was not sent. They are stored with the delivery, and never returned to
-// callers.
+// The following errors say why a message was not sent. No action throws them to its caller. If a message fails
+// permanently, the error's code is stored in the record of the failure.
 
 /** The provider has rejected this message permanently, so it is not retried. */
 export const RefusedError = failure("REFUSED");
@@ -32,8 +32,8 @@ export const AddressDeadError = failure("ADDRESS_DEAD");
  */
 export const AddressUnknownError = failure("ADDRESS_UNKNOWN");
 /**
- * The provider did not respond, or reported a problem that is not caused by this message. The error contains only a
- * status or code, never the provider's text.
+ * The provider did not respond, or reported a problem that is not caused by this message. The error's message is
+ * logged, so it must not contain the recipient's name or address.
  */
 export const ChannelUnavailableError = failure("CHANNEL_AWAY");
 /**

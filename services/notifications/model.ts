@@ -51,8 +51,8 @@ export interface NotificationDoc {
   /** The id of the chat message that the notification is about. */
   messageId?: string;
   /**
-   * Set if the notification is hidden from its recipient. This happens if the post or message that it quotes was
-   * hidden, if that text's author deleted their account, or if the recipient may no longer read it.
+   * Set if the notification is hidden from its recipient. This happens, for example, if the post or message that it
+   * quotes was hidden, or if the recipient may no longer read what it is about.
    */
   blank?: true;
   causeEventId: string;

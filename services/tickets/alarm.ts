@@ -1,7 +1,6 @@
 /**
  * Handles a reported danger, in the same transaction that stores the report. The staff are alerted, and the ticket
- * becomes open and urgent until they lower its priority or end it.
- * As an exception, a resolved ticket into which duplicates were merged stays resolved.
+ * stays urgent until they lower its priority. A deferred or resolved ticket is normally reopened too.
  */
 import type { Tx } from "#backbone";
 import type { Actor } from "#shared/actor";

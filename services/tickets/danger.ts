@@ -52,9 +52,9 @@ export const buildDangerFields = (
 export type Alarm = Pick<TicketDoc, "dangers" | "toldDanger" | "isAlarmWithheld">;
 
 /**
- * Returns the alarm for those detected dangers that are new for this ticket, or undefined if none is new. Each kind of
- * danger causes only one alarm. So if staff have lowered the ticket's priority, only a different kind of danger makes
- * it urgent again.
+ * Returns the alarm for those detected dangers that are new for this ticket, or undefined if none is new. A kind of
+ * danger normally causes only one alarm. So if staff have lowered the ticket's priority, detecting the same kind again
+ * does not make it urgent.
  */
 export function findNewDanger(
   ticket: TicketDoc,
@@ -100,8 +100,8 @@ export function applyAlarm(ticket: TicketDoc, alarm: Alarm, now: Date): TicketDo
   const { sla, priority, calendar, targets } = ticket;
   return revise(ticket, now, {
     ...alarm,
-    // `dangerAt` is when the danger was first reported. It is reset only for a different danger, so that staff see how
-    // long the current one has existed.
+    // `dangerAt` is when the danger was first reported. It is kept if the same danger is still active, so that staff
+    // see how long it has existed.
     ...(alarm.toldDanger !== findActiveDanger(ticket) && { dangerAt: now }),
     isDangerInherited: false,
     isReopenedWithoutAlarm: false,

@@ -1,6 +1,6 @@
 /**
- * A ticket's history, which everybody who can see the ticket may read. Each change adds an entry, but the ticket's
- * creation does not.
+ * A ticket's history, which everybody who can see the ticket may read. A change to a tracked field, such as the status
+ * or the assignee, adds an entry. The ticket's creation does not.
  */
 
 import type { Tx } from "#backbone";
@@ -39,7 +39,10 @@ export interface HistoryDoc {
   _id: string;
   ticketId: string;
   at: Date;
-  /** Who made the change: a user's id, `system:tickets`, or null if the user has deleted their account. */
+  /**
+   * Who made the change: a user's id, a system id such as `system:tickets`, or null if the user has deleted their
+   * account.
+   */
   actorId: string | null;
   reason: string | null;
   changes: Change[];

@@ -1,6 +1,6 @@
 /**
- * The types of tickets and comments, and the rules for changing a ticket. The functions here are pure: they return the
- * changed ticket.
+ * The types of tickets and comments, and the rules for changing a ticket. The functions here do not access the
+ * database, so the caller must save the ticket that they return.
  */
 
 import { worksOnJob } from "#shared/access/rights";
@@ -196,7 +196,10 @@ export const canReadDuplicates = (actor: Actor, ticket: TicketDoc): boolean =>
   isStaffOf(actor, ticket.buildingId) ||
   worksOnJob(actor, ticket.buildingId, ticket.work);
 
-/** Returns false for a reporter who has moved out, because they must not learn who visits the unit, or when. */
+/**
+ * Returns false for a reporter who has moved out and is not on the staff, because they must not learn who visits the
+ * unit, or when.
+ */
 export const canSeeVisits = (
   actor: Actor | null | undefined,
   ticket: TicketDoc,

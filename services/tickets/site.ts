@@ -19,7 +19,7 @@ export interface Site {
 /**
  * Loads the building and business hours for a unit or common area, and checks whether the reporter lives there.
  * @param unitId the id of a unit or of a common area
- * @throws NotFoundError if neither exists
+ * @throws NotFoundError if neither exists, or the common area is retired
  */
 export async function loadSite(
   db: Db,

@@ -24,7 +24,10 @@ export interface BuildingBrand {
 export const LOGO_ID = "logo";
 
 export interface Message {
-  /** The notification's id. It stays the same in every attempt to send, so it can serve as an idempotency key. */
+  /**
+   * The notification's id, or another id for an e-mail such as a digest or an invitation. It stays the same when the
+   * message is retried, so it can serve as an idempotency key.
+   */
   notificationId: string;
   userId: string;
   address: Address;
@@ -53,8 +56,8 @@ export interface Message {
   /** True if this is a retry. An earlier attempt may have succeeded although its response was lost. */
   repeated: boolean;
   /**
-   * The earliest time at which this message can have been sent. A retry asks the provider whether it has received the
-   * same message since then.
+   * The earliest time at which this message can have been sent. On a retry, the SMS sender asks its provider whether it
+   * has received the same message since then.
    */
   since: Date;
 }
@@ -95,7 +98,10 @@ export interface Sender {
 
 const MAX_RETRY_AFTER_MS = 3_600_000;
 
-/** Converts `Retry-After` (seconds or a date) to milliseconds. Returns `fallback` if it is unusable. */
+/**
+ * Converts `Retry-After` (seconds or a date) to milliseconds, limited to between 1 second and 1 hour. Returns
+ * `fallback` if the header is unusable.
+ */
 export function parseRetryAfter(
   header: string | null,
   now: Date,

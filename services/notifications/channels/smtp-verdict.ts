@@ -1,7 +1,8 @@
 /**
- * Classifies a mail server's rejection as an outage (such as a wrong login), a rejected message, or an invalid address.
- * Servers use the code 550 for all three, and many send no enhanced status code (RFC 3463), so the response's text is
- * checked too. An unclear case counts as an outage, because the e-mail is then retried and not lost.
+ * Classifies a mail server's rejection as an outage (such as a wrong login), a rate limit, a rejected message, or an
+ * invalid address. Servers use the code 550 for several of these, and many send no enhanced status code (RFC 3463), so
+ * the response's text is checked too. An unclear case counts as an outage, because the e-mail is then retried and not
+ * lost.
  */
 import {
   AddressDeadError,

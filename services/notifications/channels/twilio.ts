@@ -38,7 +38,7 @@ const DEAD_NUMBER_CODES = new Set([
   21211, 21214, 21217, 21265, 21266, 21610, 21614, 21635,
 ]);
 /**
- * Twilio's error codes with which one message fails permanently. Unlisted codes
+ * Twilio's error codes with which one message fails permanently, while the number stays in use. Unknown codes
  * (https://www.twilio.com/docs/api/errors) count as an outage, so the message is retried while an operator fixes the
  * settings or the account.
  */

@@ -90,7 +90,7 @@ const buildPayload = ({ notificationId, subject, text, data }: Message): string 
 
 /**
  * Returns the value of the `Topic` header, which is the same in every attempt. A push service replaces a waiting
- * message that has the same topic, so a retry causes no duplicate.
+ * message that has the same topic, so a retry causes no duplicate on a device that is still offline.
  */
 const computeTopic = ({ notificationId }: Message): string =>
   createHash("sha256").update(notificationId).digest("base64url").slice(0, 32);

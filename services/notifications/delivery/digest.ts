@@ -38,8 +38,8 @@ const DIGEST_JOB_KIND = "digest";
  */
 const MAX_DIGEST_ENTRIES = 50;
 /**
- * A digest with up to this many notifications contains their full texts. A larger digest normally shows a short list
- * instead.
+ * A digest with up to this many notifications contains their full texts, and a larger one normally shows a short list.
+ * The daily digest of low-priority notifications always shows the list.
  */
 const MAX_FULL_TEXTS = 3;
 
@@ -90,9 +90,9 @@ const rescheduleIfMoreQueued =
   };
 
 /**
- * Derives the digest e-mail's Message-ID from the ids of its notifications. Mail servers drop an e-mail whose id they
- * have seen before, so a retry causes no duplicate. If notifications were added before the retry, the id changes and
- * the e-mail is delivered.
+ * Derives the digest e-mail's Message-ID from the ids of its notifications. A retry then has the same id, so that mail
+ * servers can drop it as a duplicate. If notifications were added before the retry, the id changes and the e-mail is
+ * delivered.
  */
 const computeDigestId = (ids: readonly string[]): string =>
   `digest-${createHash("sha256").update(ids.join()).digest("base64url").slice(0, 32)}`;
@@ -188,7 +188,7 @@ const combineWrites =
 
 /**
  * Takes a notification out of its digest, and schedules an ordinary e-mail for it. It is used when the digest would
- * contain only this notification.
+ * contain only this notification, unless the notification has low priority.
  */
 const sendSeparately =
   ({ _id }: NotificationDoc, firstDueAt: Date): Settle<"notifications"> =>
@@ -218,7 +218,8 @@ async function buildDigestMail(
   { _id: userId, displayName, locale, timeZone }: PersonDoc,
   docs: readonly NotificationDoc[],
 ) {
-  // Invoices always get their full texts, because the short list would lack the bank account and the payment reference.
+  // A digest with an invoice uses full texts whatever its size, because the short list would lack the bank account and
+  // the payment reference.
   const hasInvoice = docs.some(({ subject }) => subject?.type === "invoice");
   const usesFullTexts =
     (docs.length <= MAX_FULL_TEXTS || hasInvoice) && !docs.some(isLowPriority);

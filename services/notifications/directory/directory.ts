@@ -34,7 +34,10 @@ export interface ResidentDoc {
    * emergencies.
    */
   pending?: boolean;
-  /** When the residency was verified. Documents of earlier releases don't have this field. */
+  /**
+   * When the residency was verified. It is absent if the residency was never verified, and in documents of earlier
+   * releases.
+   */
   since?: Date;
   version: number;
 }
@@ -101,7 +104,10 @@ export const putRole = (tx: Tx<"notifications">, doc: RoleDoc) =>
 export const findBuilding = (tx: Tx<"notifications">, buildingId: string) =>
   buildings(tx).findOne({ _id: buildingId });
 
-/** Returns the ids of a building's managers: the users with the manager role, and the building's own `managerId`. */
+/**
+ * Returns the ids of a building's managers: the users with the manager role, and the building's own `managerId` unless
+ * that user's role was revoked.
+ */
 export async function findManagers(
   tx: Tx<"notifications">,
   buildingId: string,

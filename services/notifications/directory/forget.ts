@@ -18,7 +18,8 @@ import { loadManagerLookup, residents, roles } from "./directory.ts";
 export const secondErasureJob = defineSecondErasureJob<"notifications">(forgetPerson);
 
 /**
- * Deletes everything that this service has stored about a user, except their document in `people`.
+ * Deletes a user's notifications, stored messages, preferences, devices, residencies and roles. It also removes their
+ * name and texts from other people's notifications. Their document in `people` is left as it is.
  * @param email finds the records that have only an address and no user id, such as deliveries of earlier releases
  */
 export async function forgetPerson(

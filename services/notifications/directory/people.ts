@@ -22,7 +22,7 @@ export interface PersonDoc {
   displayName: string;
   locale: string;
   timeZone: string;
-  /** The highest version of all events about this user so far. */
+  /** The highest version of the events that have updated this profile. */
   version: number;
   /** For each field, the version of the event that last set it. */
   fieldVersions?: Record<string, number>;
@@ -59,7 +59,8 @@ const createEmptyPerson = (userId: string): PersonDoc => ({
 
 /**
  * Returns a copy of the person, updated with each of the event's fields whose stored version is older. Returns
- * undefined if there is no such field. A changed e-mail address or phone number is no longer marked as disabled.
+ * undefined if there is no such field, or if the person is deleted. A changed e-mail address or phone number is no
+ * longer marked as disabled.
  */
 export function applyNewerFields(
   person: PersonDoc | null,

@@ -1,6 +1,6 @@
 /**
- * Notifies people of comments, mentions and messages. The community service has already left blocked people out of the
- * events.
+ * Notifies people of comments, mentions and messages. For mentions and messages, the community service has already left
+ * blocked people out of the recipients.
  */
 
 import type { HandlersOf, Tx } from "#backbone";

@@ -1,4 +1,7 @@
-/** Notifies the people who may read a building's document when it is published or revised. */
+/**
+ * Notifies the people who may read a building's document when it is published or revised, unless the manager has chosen
+ * to notify nobody.
+ */
 import type { HandlersOf, IncomingEvent, Tools, Tx } from "#backbone";
 import { findAudience, findBuilding, findManagers } from "../directory/directory.ts";
 import { broadcast } from "../planning/broadcast.ts";

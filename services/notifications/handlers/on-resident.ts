@@ -78,8 +78,8 @@ export const onResident = {
     });
   },
   /**
-   * Records that the residency has ended, so that the person gets no more notifications for the building, and tells
-   * them why.
+   * Records that the residency has ended, so that it no longer makes the person a recipient of the building's
+   * notifications. The person is normally told why it ended.
    */
   "resident.unverified": async (event, tx) => {
     const { residencyId, userId, buildingId, unitId, version, ...endDetails } =

@@ -49,8 +49,8 @@ async function notifyOfOverdueTicket(
 
 /**
  * Returns the staff who are responsible for a ticket, which is normally only the assignee. If there is no assignee or
- * the assignee is absent, the event lists the available team members in `watcherIds`. These members and the building's
- * managers are then returned too.
+ * the assignee is absent, the event may list the available team members in `watcherIds`. If it has that field, these
+ * members and the building's managers are returned too.
  */
 async function findResponsibleStaff(
   tx: Tx<"notifications">,
@@ -147,8 +147,8 @@ export const onTicket = {
     });
   },
   /**
-   * Notifies the managers, who must find another assignee. The former assignee is not notified, even if a colleague
-   * unassigned them.
+   * Notifies the managers, who must find another assignee. The former assignee gets no notification of their own, even
+   * if a colleague unassigned them.
    */
   "ticket.unassigned": async (event, tx) => {
     const { ticketId, buildingId, actorId, reason } = event.payload;
@@ -160,7 +160,10 @@ export const onTicket = {
       subject: toSubject(ticketId),
     });
   },
-  /** Notifies the managers and the assignee of a missed deadline. Without an assignee, all staff are notified instead. */
+  /**
+   * Notifies the managers and the assignee of a missed deadline. Without an assignee, all staff take the assignee's
+   * place. If the building has escalation levels, `ticket.escalated` causes the notifications instead.
+   */
   "ticket.sla_breached": async (event, tx) => {
     const { buildingId, assigneeId, escalates = false } = event.payload;
     if (escalates) return;

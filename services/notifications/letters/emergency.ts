@@ -1,7 +1,6 @@
 /**
  * Sends emergencies by e-mail to people who are on a building's contact list but have no account. The residency service
- * stores that list. This service keeps an address only in the job that sends the e-mail, or in the record of its
- * failure.
+ * stores that list, so the addresses are fetched from there for each emergency.
  */
 import { createHash } from "node:crypto";
 import { type JobKind, type NewJob, untilDone } from "#backbone";

@@ -28,7 +28,8 @@ export const buildInvitationJob = (data: InvitationData): NewJob<InvitationData>
 });
 
 /**
- * Fetches the invitation and renders its e-mail. Returns undefined if the invitation was withdrawn or already accepted.
+ * Fetches the invitation and renders its e-mail. Returns undefined if the invitation is no longer valid, for example
+ * because it was withdrawn or accepted, or has expired.
  */
 async function loadInvitationMail(
   { eventId, invitationId: id, locale, work: workplace }: InvitationData,

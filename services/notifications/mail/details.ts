@@ -1,6 +1,6 @@
 /**
  * Loads the details that an e-mail gives about its building, ticket or invoice. They are loaded when the e-mail is
- * sent, so that they are current, and so that queued e-mails hold no copy of people's texts.
+ * sent, so that they are current, and so that queued e-mails hold no copy of a ticket's description or comments.
  */
 import type { JobTools } from "#backbone";
 import { excerpt } from "#backbone/basics";

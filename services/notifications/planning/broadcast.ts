@@ -1,7 +1,7 @@
 /**
- * Notifies everybody in a building. The event's handler only splits the recipients into chunks, and schedules one job
- * per chunk. Each job has its own transaction, so transactions don't grow with the building, and chunks run in
- * parallel. An interrupted chunk is repeated as a whole.
+ * Notifies many people at once, such as everybody in a building. The event's handler only splits the recipients into
+ * chunks, and schedules one job per chunk. Each job has its own transaction, so transactions don't grow with the
+ * building, and chunks run in parallel. An interrupted chunk is repeated as a whole.
  */
 import {
   type BackgroundStore,

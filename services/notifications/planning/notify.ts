@@ -55,10 +55,13 @@ interface TemplateNotice<T extends Template> {
   buildingId?: string;
   /**
    * E-mail, SMS and push wait until this time, because the cause may still be undone, such as a post that its author
-   * withdraws.
+   * withdraws. An e-mail in a digest keeps the digest's time.
    */
   notBefore?: Date;
-  /** True for a broadcast to a building. Its messages get a lower priority than those to individual people. */
+  /**
+   * True for a broadcast to a building. Unless it is an emergency, its messages get a lower priority than those to
+   * individual people.
+   */
   toMany?: boolean;
   /** Events that share this id notify each person only once. The default is the event's own id. */
   batchId?: string;
@@ -110,8 +113,8 @@ export interface EventNotices {
 }
 
 /**
- * Creates the notifications for an event's notices. An event never creates a second notification for the same person
- * and channel.
+ * Creates the notifications for an event's notices. A unique index allows only one notification per event, person and
+ * channel, so the notices must not overlap in these.
  */
 export const notify = (
   tx: EventNotices["tx"],

@@ -4,8 +4,8 @@ import { findManagers } from "../directory/directory.ts";
 
 /**
  * Returns the users who are notified as the customer of a quote or job: the person who ordered it and, if they ordered
- * it for the building, the managers. The person is included even if they have left the building. A later access check
- * drops the notification if they may no longer read the order.
+ * it for the building, the managers. The provider is left out. The person is included even if they have left the
+ * building. A later access check drops the notification if they may no longer read the order.
  */
 export async function findCustomers(
   tx: Tx<"notifications">,

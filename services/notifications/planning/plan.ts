@@ -17,7 +17,7 @@ import { isCritical, TOPICS } from "../topics.ts";
 
 export interface Recipient {
   userId: string;
-  /** Undefined if the event `user.created` has not arrived yet. */
+  /** The user's profile, or undefined if no event about it (such as `user.created`) has arrived yet. */
   person: PersonDoc | undefined;
   preferences: PreferencesDoc | undefined;
   /** True if the person has registered a device for push messages. */

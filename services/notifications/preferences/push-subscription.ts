@@ -20,9 +20,9 @@ export interface SubscriptionDoc {
 export const MAX_SUBSCRIPTIONS = 10;
 
 /**
- * Returns true if the endpoint uses HTTPS and its host is listed in the setting `PUSH_HOSTS`, either exactly or as
- * `*.domain`. The check is needed because users choose this URL and the server calls it. Plain HTTP is accepted only
- * for a listed 127.0.0.1, for local tests.
+ * Returns true if the endpoint uses HTTPS, contains no user name, and has a host that the setting `PUSH_HOSTS` lists,
+ * either exactly or as `*.domain`. The check is needed because users choose this URL and the server calls it. Plain
+ * HTTP is accepted only for a listed 127.0.0.1, for local tests.
  */
 export function isTrusted(endpoint: string, hosts: readonly string[]): boolean {
   if (!URL.canParse(endpoint)) return false;

@@ -6,8 +6,8 @@ import { DateTime } from "luxon";
 import { QuietHoursError } from "../errors.ts";
 
 /**
- * The daily period in which a person gets only critical messages, as `HH:MM` in their time zone. It may span midnight,
- * such as from 22:00 to 07:00. If both times are equal, there are no quiet hours.
+ * The daily period in which a person gets e-mails, SMS and push messages only if they are critical, as `HH:MM` in their
+ * time zone. It may span midnight, such as from 22:00 to 07:00. If both times are equal, there are no quiet hours.
  */
 export interface QuietHours {
   from: string;

@@ -26,7 +26,7 @@ export const getCatalogue = (locale: string): Catalogue =>
   createCatalogue(resolveLanguage(locale));
 
 /**
- * Limits the cost of a text message, which is charged per part. 320 characters are about two parts, or five in scripts
+ * Limits the cost of a text message, which is charged per part. 320 characters take three parts, or five in scripts
  * such as Cyrillic.
  */
 const MAX_SMS_LENGTH = 320;

@@ -40,8 +40,8 @@ export interface TemplateVariables
     displayName: string;
     email: string;
     /**
-     * The confirmation link. It is null if an administrator has confirmed the change, because the user can't access the
-     * old address.
+     * The confirmation link. It is null if the old address need not confirm any more, for example because an
+     * administrator has confirmed the change for a user who can't access that address.
      */
     link: string | null;
     expiresAt: string;
@@ -275,7 +275,7 @@ export interface Catalogue {
   readonly mail: MailTexts;
   /** The sentence that precedes the link to the app in an e-mail. */
   readonly open: string;
-  /** Returns the last line of an e-mail, which contains the unsubscribe link. */
+  /** Returns the line at the end of an e-mail that contains the unsubscribe link. */
   readonly unsubscribe: (url: string) => string;
   readonly digest: (count: number) => { title: string; intro: string };
   /** The texts of the page that the unsubscribe link opens. */

@@ -41,8 +41,8 @@ const READ_ACTIONS = {
 export type SubjectType = keyof typeof READ_ACTIONS;
 
 /**
- * The templates whose notifications only managers may see, even if other users may read the object that a notification
- * is about.
+ * The templates whose notifications are meant for managers. If the object that such a notification is about has no
+ * action that reads it, the access check tests for the manager role instead.
  */
 const MANAGER_TEMPLATES: readonly Template[] = [
   "fees_blocked",

@@ -78,8 +78,8 @@ export interface ContactDoc extends ContactFields {
 
 /**
  * The previous person of a contact, such as the seller of a unit. It is recorded when a manager overwrites the contact
- * with another name and a later first day. Unless `isConfirmed` is set, the billing service decides whether that edit
- * was a sale or only a correction.
+ * with another name and a later first day, without calling that a correction. Unless `isConfirmed` is set, the billing
+ * service decides whether that edit was a sale or only a correction.
  */
 export interface Predecessor
   extends Pick<ContactDoc, "recordId" | "formerNames" | "formerLogin" | "relation">,

@@ -45,9 +45,9 @@ export function chooseContactDetails(
 }
 
 /**
- * Returns a copy of the contact with the changes applied. Another name with a later first day is treated as a new
- * person, such as a buyer, unless `isSamePerson` is true. The previous person is then added to `predecessors`, and is
- * restored if the name is changed back.
+ * Returns a copy of the contact with the changes applied. For a contact without a user account, another name with a
+ * later first day is treated as a new person, such as a buyer, unless `isSamePerson` is true. The previous person is
+ * then added to `predecessors`, and is restored if the name is changed back.
  */
 export function applyContactChanges(
   oldContact: ContactDoc,

@@ -63,7 +63,10 @@ export const offerUnitsJob: JobKind<"residency", OfferJobData> = {
 
 const toEmailList = ({ email }: ContactDoc): string[] => (email === null ? [] : [email]);
 
-/** Offers the user every unit whose contact list has the e-mail address that the user has just verified. */
+/**
+ * Offers the user the units that they can join through the contact list, with the e-mail address that they have just
+ * verified.
+ */
 export async function offerUnitsToUser(
   tx: Tx<"residency">,
   userId: string,

@@ -63,7 +63,7 @@ export async function lockUnitAndLoadBuilding(
  * Approves and saves the residency, publishes its events, and sets the timers for its first and last day. Its status
  * becomes `verified`, or `upcoming` if the first day is in the future.
  * @throws StayEmptyError, StayOverError, UnitRetiredError, BuildingRetiredError, AlreadyClaimedError,
- * VersionMismatchError
+ * IllegalResidencyStepError, VersionMismatchError
  */
 export async function approveAndSave(
   tx: Tx<"residency">,

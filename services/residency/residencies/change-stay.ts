@@ -92,8 +92,8 @@ async function correctLastDay(
   )
     throw new IllegalResidencyStepError(residency.status, residency.status, []);
   checkDayOrder(stay);
-  // `actorId` and `updatedAt` stay unchanged, because they record who ended the residency and when. A person whom a
-  // manager removed can rejoin only with a code that was created after that time.
+  // `actorId` and `updatedAt` stay unchanged, because they record who ended the residency and when. A code or a contact
+  // lets a removed person rejoin only if it was created after that time.
   const updatedResidency: ResidencyDoc = {
     ...residency,
     to,

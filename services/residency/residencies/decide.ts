@@ -66,6 +66,7 @@ export async function loadUnit(tx: Tx<"residency">, unitId: string): Promise<Uni
 /**
  * Approves a request to join a unit on a manager's decision, optionally with a first and a last day.
  * @throws NotFoundError, ForbiddenError, VersionMismatchError, IllegalResidencyStepError
+ * @throws StayEmptyError, StayOverError if the days are invalid
  */
 export const approveResidency = (caller: Caller, id: string, days: Partial<Stay>) =>
   caller.store.inTransaction(async (tx) => {

@@ -6,7 +6,7 @@ import type { ResidencyDoc } from "../model.ts";
 
 /** The first and last day of a person in a unit, as ISO dates. Both days are included. */
 export interface Stay {
-  /** The first day, or null if the stay has already begun. */
+  /** The first day, or null if none is set. A stay without a first day counts as begun. */
   from: string | null;
   /** The last day, or null if no end is planned. */
   to: string | null;

@@ -1,6 +1,6 @@
 /**
  * Computes the new and changed units and contacts for an import. A dry run reports the same plan that a real import
- * carries out. A row is imported completely or not at all, and an import never removes a unit or a person.
+ * carries out. A row with an error is skipped as a whole, and an import never removes a unit or a person.
  */
 
 import { type FieldError, normalizeLine } from "#backbone/basics";

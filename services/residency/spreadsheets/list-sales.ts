@@ -1,6 +1,6 @@
 /**
- * Detects signs in an import that a unit was sold, such as a buyer's name in place of the seller's. An import never
- * moves anybody out, so it only warns.
+ * Detects signs in an import that a unit was sold, such as a buyer's name in place of the seller's. The import only
+ * warns about them, and does not move the seller out.
  */
 import type { FieldError } from "#backbone/basics";
 import { createFinding } from "#shared/tables/findings";

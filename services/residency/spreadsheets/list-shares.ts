@@ -15,7 +15,10 @@ const MAX_AREA = 100_000_000;
 const MAX_DECIMAL_PLACES = 5;
 const DECIMAL = /^\d{1,9}(\.\d+)?$/;
 
-/** Returns the smallest power of ten that makes all shares in the rows whole numbers. */
+/**
+ * Returns the smallest power of ten that makes the rows' shares whole numbers. Shares with more than five decimal
+ * places are ignored, because they are invalid.
+ */
 export const computeShareFactor = (rows: readonly ImportRow[]): number =>
   10 **
   rows

@@ -42,7 +42,7 @@ export class StayPlanner {
   /**
    * Plans the changes that this row makes to the person's residency.
    * @param previousContact the person's contact as it was before this row
-   * @returns the residency, or undefined if the person has not joined
+   * @returns the residency, or undefined if no residency or several match the row
    */
   put(
     row: ImportRow,

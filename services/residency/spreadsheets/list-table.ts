@@ -244,7 +244,7 @@ function normaliseWhitespace(
 
 /**
  * Converts a spreadsheet line into rows for the import, one for each person. A line that names an owner and a tenant
- * gives two rows.
+ * gives two rows. If it also has a value that could belong to either, such as a date, it gives one row with an error.
  */
 function toImportRows(
   { line, values, faults: cellErrors = {} }: Row<typeof IMPORT_COLUMNS>,

@@ -6,8 +6,8 @@ import { AUTO_CLOSE_DAYS } from "../model.ts";
 import { buildFilterWithDuplicates, comments, tickets } from "../repository.ts";
 
 /**
- * Returns a text with its author. Returns null if the author has deleted their account, so that the text is not copied
- * into new e-mails.
+ * Returns a text with its author, or null if there is no author. So the text of somebody who has deleted their account
+ * is not copied into new e-mails.
  */
 const toAuthoredText = (authorId: string | null | undefined, text = "") =>
   authorId ? { authorId, text } : null;

@@ -7,7 +7,7 @@ import { loadVisibleTicket } from "../repository.ts";
 
 /**
  * Deletes the attachment document first, and then its file. If the process dies in between, the service deletes the
- * orphaned file at its next start.
+ * orphaned file at a later start, once the file is more than an hour old.
  */
 export const deleteAttachment = implement(
   "tickets.deleteAttachment",

@@ -14,8 +14,8 @@ export const listComments = implement("tickets.listComments", async (context) =>
   const visibilityFilter = isStaffOf(actor, ticket.buildingId)
     ? {}
     : { visibility: "public" as const };
-  // Staff also get the comments of the ticket's duplicates. Comments that were copied to the duplicates are left out,
-  // because they would repeat the ticket's own.
+  // Staff and the contractor also get the comments of the ticket's duplicates. Comments that were copied to the
+  // duplicates are left out, because they would repeat the ticket's own.
   const $or = [{ ticketId: id }, { copyOf: { $exists: false } }];
   const page = await findPage(
     comments(store.db),

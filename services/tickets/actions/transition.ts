@@ -49,8 +49,9 @@ export const transition = implement("tickets.transition", async (context) => {
 });
 
 /**
- * Used when a reporter tries to cancel a ticket that reports a danger, such as a gas leak. The ticket stays open, and
- * the reporter's reason is stored as a comment, so that staff can decide whether the danger is over.
+ * Used when a reporter cancels a ticket that reports a danger, such as a gas leak, and the request has
+ * `keepDangerOpen`. The ticket stays open, and the reporter's reason is stored as a comment, so that staff can decide
+ * whether the danger is over.
  */
 async function saveWithdrawalAsComment(
   tx: Tx<"tickets">,

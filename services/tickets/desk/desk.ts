@@ -17,8 +17,8 @@ export interface DeskFields {
   /** The deadline for the solution. */
   dueAt: Date;
   /**
-   * True while the time allowed for the solution is counting down. It is false while the ticket is deferred or done,
-   * and such a ticket is not overdue even after `dueAt`.
+   * True while the time allowed for the solution is counting down. It is false while the ticket is deferred, done or
+   * merged into another, and such a ticket is not overdue even after `dueAt`.
    */
   runs: boolean;
   /** True if the deadline for the first response or for the solution was missed. */

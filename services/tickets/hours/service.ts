@@ -45,8 +45,8 @@ interface SpecialDay extends Holiday {
 }
 
 /**
- * Returns the public holidays and the building's custom days from yesterday on, sorted by date. If both fall on the
- * same date, the custom day wins.
+ * Returns the public holidays and the building's custom days from yesterday to 400 days ahead, sorted by date. If both
+ * fall on the same date, the custom day wins.
  */
 export async function listSpecialDays(
   { holidays, days }: ServiceSettings,

@@ -1,6 +1,6 @@
 /**
- * Handles comments on merged tickets. The staff's comments reach every reporter, but no reporter can read another
- * reporter's comments.
+ * Handles comments on merged tickets. The staff's public comments on the main ticket are copied to its duplicates. A
+ * resident's comments are not, because reporters must not read each other's comments.
  */
 
 import type { Tx } from "#backbone";

@@ -84,7 +84,7 @@ function mergeDangers(
 
 /**
  * Returns the main ticket after a merge. Staff won't see the duplicates in their list, so the main ticket takes over
- * what makes them urgent:
+ * what makes the unresolved ones urgent:
  * - the highest priority, the earliest deadlines and the most serious danger
  * - the `awaitsReply` flag
  * - an assignee and an upcoming visit, if the main ticket has none

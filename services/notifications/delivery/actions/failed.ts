@@ -24,8 +24,8 @@ export const listFailed = implement(
 );
 
 /**
- * Schedules a new delivery job for a message that has failed permanently. That job checks whether the recipient still
- * wants the message, and retries it for up to another day.
+ * Schedules a new delivery job for a message that has failed permanently. That job retries the message for up to
+ * another day. For a notification, it first checks whether the recipient still wants it.
  */
 export const retryFailed = implement(
   "notifications.retryFailed",

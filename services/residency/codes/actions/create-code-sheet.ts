@@ -13,8 +13,8 @@ const drawSheetInWorker = inWorker<typeof drawSheet>(
 );
 
 /**
- * Creates a join code for each unit, and returns the codes as a printable PDF. The codes are stored only after the PDF
- * is ready, so that a failure leaves no valid codes that nobody has seen.
+ * Creates a join code for each selected unit, up to 500, and returns the codes as a printable PDF. The codes are stored
+ * only after the PDF is ready, so that a failure to draw it leaves no valid codes that nobody has seen.
  */
 export const createCodeSheet = implement(
   "residency.createCodeSheet",

@@ -24,8 +24,8 @@ import {
 import { buildOfferJob } from "../offers.ts";
 
 /**
- * Checks whether the changes replace the contact's person with another, as happens when a unit is sold. Another name
- * with a later first day is treated as such a sale.
+ * Checks whether the changes replace the contact's person with another, as happens when a unit is sold. For a contact
+ * without a user account, another name with a later first day is treated as such a sale.
  * @returns a warning if the changes are treated as a sale although the request has not confirmed that
  * @throws SuccessorUnclearError if `isSamePerson` is false, but the changes don't have the form of a sale
  */
