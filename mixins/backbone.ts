@@ -60,7 +60,7 @@ export interface Backbone extends BackboneExtras {
   readonly heldMessages: HeldMessages;
   /**
    * Returns a client for RabbitMQ's management API.
-   * @throws SetupError if the option `managementUrl` is missing or invalid
+   * @throws SetupError if the option `managementUrl` is not set, or `amqpUrl` is false
    */
   management(): ManagementApi;
   readonly clock: Clock;
