@@ -178,7 +178,14 @@ export const RENAMED: Record<string, Record<string, string>> = {
   "services/booking/feeds/feed.ts": {
     MOST_FEEDS: "MAX_FEEDS_PER_USER",
   },
+  "services/booking/resource.ts": {
+    newBookable: "newResource",
+  },
+  "services/booking/resources/resource.ts": {
+    newBookable: "newResource",
+  },
   "services/gateway/routes.ts": {
+    honoursIfMatch: "supportsIfMatch",
     routesOf: "buildRoutes",
   },
   "services/iam/invitations/staff-invitations.ts": {

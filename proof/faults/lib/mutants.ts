@@ -98,9 +98,9 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/mongo/operation-queue.ts",
-        find: "    const { error, wasTold: reachedFunction } = this.failure;",
+        find: "    const { error, wasTold: reachedCallback } = this.failure;",
         replace:
-          "    const { error, wasTold: reachedFunction } = this.failure;\n    this.failure = undefined;",
+          "    const { error, wasTold: reachedCallback } = this.failure;\n    this.failure = undefined;",
       },
     ],
     noticedBy: { test: "test/integration/backbone/collected-writes.test.ts" },
@@ -216,8 +216,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "services/booking/bookings/payment.ts",
-        find: "late: true,",
-        replace: "late: false,",
+        find: "isLate: true,",
+        replace: "isLate: false,",
       },
     ],
     noticedBy: { test: "test/unit/booking/payment.test.ts" },
