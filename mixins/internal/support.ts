@@ -1,6 +1,6 @@
 /**
- * Exports lower-level helpers for frameworks on top of the library: for MongoDB, metrics, tracing, erasing personal
- * data, and idempotent commands.
+ * Exports lower-level helpers for frameworks on top of the library, for example for MongoDB, RabbitMQ, errors, metrics
+ * and tracing.
  */
 
 export { destroyConnection } from "../amqp/deadlines.ts";

@@ -66,7 +66,7 @@ export class OperationQueue {
     this.#writes = writes;
   }
 
-  /** Whether any code is still waiting for an operation, as happens after `forEach(async …)`. */
+  /** Whether tracked work is still running, or code is still waiting for an operation, as after `forEach(async …)`. */
   get isAwaited(): boolean {
     return (
       this.#tracked.size > 0 ||

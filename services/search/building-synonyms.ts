@@ -19,8 +19,8 @@ export interface SynonymsDoc {
 }
 
 /**
- * Normalises each word of the groups as the search index does. For example, "Wi-Fi" becomes "wifi", and "O'Brien"
- * becomes "obrien".
+ * Reduces each word of the groups to lower-case letters and digits, so that it matches an ordinary word in the search
+ * index. For example, "Wi-Fi" becomes "wifi", and "O'Brien" becomes "obrien".
  */
 export const normaliseGroups = (groups: readonly (readonly string[])[]): string[][] =>
   groups.map((group) =>

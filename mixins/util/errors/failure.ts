@@ -222,9 +222,10 @@ export const isTransient = (error: unknown): boolean =>
 const OVERLOAD_CODES: readonly unknown[] = [24, 202, 262, 365, 462];
 
 /**
- * Returns whether a handler's error uses up one of the event's attempts. Outages and write conflicts don't. An unknown
- * MongoDB error code does, because most of MongoDB's thousands of codes reject a document. If the code does mean an
- * outage, storing the failed attempt in MongoDB fails too, so the attempt is not counted.
+ * Returns whether a handler's error uses up one of the event's attempts. Outages and write conflicts don't, unless the
+ * event has already waited too long. An unknown MongoDB error code does, because most of MongoDB's thousands of codes
+ * reject a document. If the code does mean an outage, storing the failed attempt in MongoDB fails too, so the attempt
+ * is not counted.
  */
 export function countsAsAttempt(error: unknown): boolean {
   if (!isTransient(error)) return true;

@@ -212,7 +212,10 @@ export const collectPayerDetails = (
   }),
 });
 
-/** Returns whether an existing account was linked to a user, as opposed to being opened for that user. */
+/**
+ * Returns whether the account has a user and also covers another payer's ledger account. That is the case after it was
+ * linked to the user, or merged with another account.
+ */
 export const isLinked = ({ payerId, ledgers }: AccountDoc): boolean =>
   payerId !== null && ledgers.length > 1;
 
