@@ -9,7 +9,7 @@ const SLOWEST = [
   "platform/authorization",
   "backbone/consumer",
   "dead-letters/staged-replay",
-  "notifications/delivery",
+  "integration/notifications/delivery",
   "backbone/tracing",
   "backbone/relay-stream",
   "backbone/jobs",
