@@ -49,8 +49,8 @@ export async function cancelOpenOrders(
 }
 
 /**
- * Marks the matching jobs that are in progress as disputed. The work is partly done, so a manager must decide who gets
- * the money.
+ * Marks the matching jobs as disputed if they are in progress or the customer has requested changes. The work is partly
+ * done, so a manager must decide who gets the money.
  */
 export async function disputeStartedJobs(
   tx: MarketTx,

@@ -15,8 +15,8 @@ const queue = new KeyedQueue();
 
 /**
  * Runs `work` in a transaction, after all earlier calls with the same key in this process have finished. A race with
- * another process ends in a duplicate key error. The transaction is then repeated, and reads what the other process has
- * written.
+ * another process can end in a duplicate key error. The transaction is then repeated, and reads what the other process
+ * has written.
  * @throws ContestedError after too many attempts, or if a write conflict persists
  */
 export const inSerialTransaction = <R>(

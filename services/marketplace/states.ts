@@ -22,7 +22,8 @@ export const listingStates = stateMachine(["draft", "published"], {
 
 /**
  * The statuses of a quote. `closed` means that the customer has accepted another quote for the same request. If the job
- * of an accepted quote is cancelled unpaid, that quote returns to `offered`, and the closed quotes are reopened.
+ * of an accepted quote is cancelled unpaid, that quote returns to `offered`, and the closed quotes are reopened. Any of
+ * them whose time has run out expires instead.
  */
 export const quoteStates = stateMachine(["requested"], {
   requested: ["offered", "declined", "withdrawn", "expired", "closed"],

@@ -1,4 +1,7 @@
-/** Helpers for calendar days. Payment terms and reminders count days in the building's time zone. Pure. */
+/**
+ * Helpers for calendar days. Payment terms and reminders count days in the building's time zone. This file does not
+ * access the database.
+ */
 import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
 

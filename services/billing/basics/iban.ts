@@ -1,4 +1,7 @@
-/** Normalizes IBANs (ISO 13616), and validates them by the rules of each country. Pure. */
+/**
+ * Normalizes IBANs (ISO 13616), and validates them by the rules of each country. This file does not access the
+ * database.
+ */
 import { isValidIBAN } from "ibantools";
 
 /** Matches what may separate an IBAN's groups of digits: whitespace, dashes, and invisible formatting characters. */

@@ -1,5 +1,6 @@
 /**
- * Money arithmetic in integer minor units, such as cents. The parts of a split amount always add up to the whole. Pure.
+ * Money arithmetic in integer minor units, such as cents. The parts of a split amount always add up to the whole. This
+ * file does not access the database.
  */
 /** The maximum for one payment, price or line, in minor units. */
 export const MAX_AMOUNT = 99_999_999;

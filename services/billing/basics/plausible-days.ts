@@ -1,4 +1,7 @@
-/** Rejects dates that can only be typing mistakes, such as a date in the year 0226. Pure. */
+/**
+ * Rejects dates that can only be typing mistakes, such as a date in the year 0226. This file does not access the
+ * database.
+ */
 import { DayImplausibleError } from "./errors.ts";
 
 const MAX_YEARS_BACK = 30;

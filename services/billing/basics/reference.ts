@@ -1,6 +1,6 @@
 /**
  * Creditor references (ISO 11649): `RF`, two check digits, and up to 21 letters and digits. Payers quote one in a bank
- * transfer, and the bank's form rejects it if it is mistyped. Pure.
+ * transfer, and the bank's form rejects it if it is mistyped. This file does not access the database.
  */
 
 const MAX_LENGTH = 25;

@@ -1,4 +1,7 @@
-/** Collects the warnings that a manager should see before closing the books. None of them prevents the close. */
+/**
+ * Collects the warnings that a manager should see before closing the books. They do not prevent the close, except when
+ * imported transfers are still being booked.
+ */
 import type { Tx } from "#backbone";
 import { transfers } from "../bank-files/repository.ts";
 import { reconcile } from "../bank-matching/reconcile.ts";

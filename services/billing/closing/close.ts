@@ -13,7 +13,7 @@ import { PeriodClosedError, PeriodNotOverError, PeriodUnbookedError } from "./er
 
 /**
  * Closes the building's books for all open days up to and including `until`.
- * @throws PeriodNotOverError, PeriodClosedError, PeriodUnbookedError
+ * @throws PeriodNotOverError, DayImplausibleError, PeriodClosedError, PeriodUnbookedError
  */
 export async function closeBooksUntil(
   tx: Tx<"billing">,

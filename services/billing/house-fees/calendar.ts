@@ -1,4 +1,7 @@
-/** Dates (`2026-01-31`) and periods (`2026-01`, `2026-Q1`, `2026`) in a building's calendar, as strings. Pure. */
+/**
+ * Dates (`2026-01-31`) and periods (`2026-01`, `2026-Q1`, `2026`) in a building's calendar, as strings. This file does
+ * not access the database.
+ */
 import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
 import { computeShare } from "../basics/money.ts";

@@ -1,4 +1,7 @@
-/** Compares fee invoices with the current records of who paid for each unit on which days, and at what price. Pure. */
+/**
+ * Compares fee invoices with the current records of who paid for each unit on which days, and at what price. This file
+ * does not access the database.
+ */
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { countDays, type Span, subtractSpans } from "./calendar.ts";
 import { type Holder, listHolderDays } from "./holders.ts";

@@ -1,6 +1,6 @@
 /**
  * Compares the invoices and drafts of a fee run (one period's batch of invoices) with what its fee plan charges now.
- * Previews, drafting and issuing all use this comparison. Pure.
+ * Previews, drafting and issuing all use this comparison. This file does not access the database.
  */
 import { nameKey } from "#shared/text/name-key";
 import { type CheckedInvoice, checkPayers, isMispriced } from "./check-invoices.ts";

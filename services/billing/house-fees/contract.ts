@@ -40,8 +40,8 @@ const planEventFields = {
   }),
 };
 /**
- * Events are published only for what billing does automatically, because a manager who charges a plan manually already
- * knows the result.
+ * These events report only what billing does automatically, because a manager who charges a plan manually already knows
+ * the result.
  */
 export const feeEvents = {
   "charge_plan.charged": event({
@@ -71,7 +71,10 @@ export const feeEvents = {
   }),
 };
 
-/** The events after which billing checks its fee invoices again, because a unit or its payer may have changed. */
+/**
+ * The events that report a change to a unit or its payer. Billing stores the areas from `unit_areas.imported`. After
+ * each of the other events, it checks its fee invoices again.
+ */
 export const feeConsumes = [
   "resident.unverified",
   "residency.updated",

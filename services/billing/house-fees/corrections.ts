@@ -283,7 +283,8 @@ function checkRun(
 
 /**
  * Applies the corrections. A wrong draft is replaced by new drafts. A wrong invoice is cancelled with a credit note and
- * replaced by new invoices, and the ledger records all of them on the day of the wrong invoice.
+ * replaced by new invoices. The ledger records these on the day of the wrong invoice, or on the first open day if that
+ * day is closed.
  * @returns the credit notes, and the new invoices and drafts
  */
 export async function applyCorrections(

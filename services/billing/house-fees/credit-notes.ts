@@ -1,7 +1,7 @@
 /**
  * Decides how much of a wrong invoice's credit notes is a discount that the corrected invoice must keep. Only the
  * manager knows this, and sends it as `discounts`. Without `discounts`, billing guesses as release 1.6.0 did. Never
- * change that guess, because applications rely on it. Pure.
+ * change that guess, because applications rely on it. This file does not access the database.
  */
 import type { Span } from "./calendar.ts";
 import type { Pricing } from "./plan.ts";

@@ -1,6 +1,6 @@
 /**
  * Determines who pays a unit's fees on which days. A person who moves within a period pays only for their own days.
- * Pure.
+ * This file does not access the database.
  */
 import type { ResultOf } from "#shared/contract";
 import { dayAfter, dayBefore, intersect, type Span, timestampToDay } from "./calendar.ts";
@@ -254,7 +254,7 @@ export const listHolderDays = (
     return days ? [{ holder, days }] : [];
   });
 
-/** Returns the first day for which two holders would both be charged, or undefined if there is none. */
+/** Returns a day for which two holders would both be charged, or undefined if there is none. */
 export function findOverlapDay(holders: readonly Holder[]): string | undefined {
   const sortedHolders = holders.toSorted((a, b) =>
     (a.from ?? "").localeCompare(b.from ?? ""),

@@ -13,7 +13,7 @@ const KIND = "issue-run";
 
 /**
  * Checks that the draft invoices of a fee run (one period's batch of invoices) still match what the fee plan charges
- * now.
+ * now. Does nothing unless the run's status is `draft`.
  * @param draftId the only draft to check. By default, all drafts of the run are checked.
  * @throws RunOutdatedError if a draft is outdated, and the errors of `computeCharges`
  */

@@ -1,4 +1,4 @@
-/** Charge plans: what each unit of a building owes in each period. Pure. */
+/** Charge plans: what each unit of a building owes in each period. This file does not access the database. */
 import type { Static } from "typebox";
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
@@ -48,8 +48,8 @@ export interface PlanDoc extends ResourceDoc, Rates {
   to: string | null;
   payer: "owner" | "tenant";
   /**
-   * Whether each period's invoices are drafted or issued automatically. It is absent in plans that earlier releases
-   * have created.
+   * Whether each period's invoices are drafted or issued automatically. If it is null or absent, a manager charges the
+   * plan by hand.
    */
   automatic?: "draft" | "issue" | null;
   unitAmounts?: UnitAmount[];

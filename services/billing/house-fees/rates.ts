@@ -1,4 +1,7 @@
-/** The amounts that a plan charges over time: its newest rate, and the rates that applied before it. Pure. */
+/**
+ * The amounts that a plan charges over time: its newest rate, and the rates that applied before it. This file does not
+ * access the database.
+ */
 import { dayBefore } from "./calendar.ts";
 
 export interface Rate {
@@ -11,8 +14,8 @@ export interface Rates extends Rate {
    */
   earlierRates?: (Rate & { until: string })[];
   /**
-   * The amounts that a manager has overwritten for all periods, the latest first. They are kept because issued invoices
-   * may still be based on them.
+   * The last 20 amounts that a manager has overwritten without naming a first period for the new amount, the latest
+   * first. They are kept because issued invoices may still be based on them.
    */
   formerAmounts?: number[];
 }

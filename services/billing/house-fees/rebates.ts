@@ -1,6 +1,7 @@
 /**
  * Carries two things over from a fee invoice that a correction has replaced to the new invoices: the payer's rebate (a
- * discount from credit notes), and the day on which the ledger recorded the fee. Pure.
+ * discount from credit notes), and the day on which the ledger recorded the fee. This file does not access the
+ * database.
  */
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { countDays, intersect, type Span, subtractSpans } from "./calendar.ts";

@@ -1,4 +1,7 @@
-/** The amounts that individual units pay instead of their plan's amount, and from when. Pure. */
+/**
+ * The amounts that individual units pay instead of their plan's amount, and from when. This file does not access the
+ * database.
+ */
 
 export interface UnitAmount {
   unitId: string;

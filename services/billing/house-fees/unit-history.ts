@@ -1,7 +1,7 @@
 /**
  * Determines each unit's share and area, and whether it is in use, on the days of one period. A change with an
- * effective date applies from that date. A change without one skips the periods that had already ended or been
- * invoiced, so it never alters a fee that was already owed. Pure.
+ * effective date applies from that date. A change without a date normally skips the periods that had already ended or
+ * been invoiced, so that fees which were already owed stay the same. This file does not access the database.
  */
 import type { Change, History } from "#shared/value-history";
 import { dayBefore, type Span, subtractSpans } from "./calendar.ts";

@@ -1,6 +1,6 @@
 /**
  * Determines who pays for one unit. The payers come from the unit's recorded owners and tenants, from its past
- * invoices, or from a list that a manager has entered. Pure.
+ * invoices, or from a list that a manager has entered. This file does not access the database.
  */
 import { nameKey } from "#shared/text/name-key";
 import { dayBefore, type Span, subtractSpans } from "./calendar.ts";
@@ -26,7 +26,10 @@ export interface UnitRecords {
   /** When the unit was removed, or undefined while it is in use. */
   removedAt: string | undefined;
   timeZone: string;
-  /** Whether the building's plans charge owners, tenants or both. */
+  /**
+   * Whether the building's plans charge owners, tenants or both. The set may be left empty if no manager has entered a
+   * payer for any unit, because it is not needed then.
+   */
   chargedRelations: ReadonlySet<Relation>;
   /**
    * Returns the holder with the ids of their payer accounts.

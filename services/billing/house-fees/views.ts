@@ -1,4 +1,4 @@
-/** Converts charges and corrections to the form that the API returns. Pure. */
+/** Converts charges and corrections to the form that the API returns. This file does not access the database. */
 import type { InvoiceDoc } from "../invoices/model.ts";
 import type { Correction } from "./corrections.ts";
 import type { Charge } from "./plan.ts";

@@ -1,4 +1,4 @@
-/** A credit note cancels all or part of an invoice, including its tax. Pure. */
+/** A credit note cancels all or part of an invoice, including its tax. This file does not access the database. */
 import { splitByWeights } from "../basics/money.ts";
 import { type InvoiceDoc, type Line, newDraft } from "./model.ts";
 import { QUANTITY_ONE } from "./tax.ts";

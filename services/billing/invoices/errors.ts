@@ -89,7 +89,7 @@ export const NotElectronicError = conflict(
   "INVOICE_NOT_ELECTRONIC",
   "This invoice has no XML: its seller had not told country or tax id when it was issued, or its currency has three digits behind the point. Its PDF is there.",
 );
-/** The link was altered or has expired. */
+/** The link was altered or has expired, or the user who got the link is not the invoice's payer any more. */
 export const LinkInvalidError = notFound(
   "LINK_INVALID",
   "This link has ended, or was not copied whole. Log in to see the invoice.",

@@ -19,7 +19,9 @@ export interface Link {
   userId: string | undefined;
 }
 
-/** Returns a signed token of the form `{invoiceId}.{last day}[.{userId}].{signature}`. Pure. */
+/**
+ * Returns a signed token of the form `{invoiceId}.{last day}[.{userId}].{signature}`. It does not access the database.
+ */
 export function createLinkToken(
   secret: Buffer,
   { invoiceId, userId }: Link,
@@ -34,7 +36,7 @@ export function createLinkToken(
 }
 
 /**
- * Verifies a token, and returns the ids that it contains. Pure.
+ * Verifies a token, and returns the ids that it contains. It does not access the database.
  * @throws LinkInvalidError if the token was altered or has expired
  */
 export function parseLinkToken(secret: Buffer, token: string, now: Date): Link {

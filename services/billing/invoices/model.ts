@@ -160,7 +160,7 @@ export interface InvoiceDoc extends ResourceDoc {
   corrects: { id: string; number: string } | null;
   /**
    * Set on a credit note for an amount that should never have been charged. The ledger records such a note on the day
-   * of its invoice.
+   * of its invoice, or on the first open day if that day is closed.
    */
   isMistake?: true;
   note: string | null;
@@ -178,7 +178,7 @@ export interface InvoiceDoc extends ResourceDoc {
   isDisproved?: true;
   /**
    * Identifies the ledger entry of the document that this invoice replaces or reverses, such as `invoice.issued/<id>`.
-   * The ledger records this invoice on the same day as that entry.
+   * The ledger records this invoice on the same day as that entry, or on the first open day if that day is closed.
    */
   bookedLike?: string;
   /**

@@ -31,7 +31,7 @@ export interface Series {
   isProviderSeries: boolean;
 }
 
-/** Formats an invoice number such as `LIME-CN-2026-3`. Pure. */
+/** Formats an invoice number such as `LIME-CN-2026-3`. It does not access the database. */
 export const formatInvoiceNumber = (
   { kind, prefix, year, isProviderSeries }: Series,
   sequenceNumber: number,
@@ -44,13 +44,14 @@ export const formatInvoiceNumber = (
     sequenceNumber,
   ].join("-");
 
-/** Derives the creditor reference for bank transfers from an invoice number. Pure. */
+/** Derives the creditor reference for bank transfers from an invoice number. It does not access the database. */
 export const numberToReference = (number: string): string =>
   buildReference(number.replaceAll("-", ""));
 
 /**
- * Allocates the next `count` numbers of a series. The counter is updated in the issuing transaction, so no number is
- * skipped or reused, even after an abort.
+ * Allocates the next `count` numbers of a series. The counter is updated in the issuing transaction, so an abort
+ * neither skips nor reuses a number. After a backup was restored, a new series starts above the numbers that may have
+ * been lost.
  */
 export async function allocateNumbers(
   tx: Tx<"billing">,

@@ -1,4 +1,7 @@
-/** Determines the fee for a payment reminder, and recognizes the invoices that charge such fees. Pure. */
+/**
+ * Determines the fee for a payment reminder, and recognizes the invoices that charge such fees. This file does not
+ * access the database.
+ */
 import type { InvoiceDoc } from "./model.ts";
 import type { SettingsDoc } from "./settings.ts";
 
@@ -45,8 +48,8 @@ export const isReminderFee = ({ source = "" }: Pick<InvoiceDoc, "source">): bool
   source.startsWith(SOURCE_PREFIX);
 
 /**
- * Returns a filter for the reminder fees of one invoice, or of all invoices if no id is given. It uses a range, because
- * a partial index can't be defined with a regular expression.
+ * Returns a filter for the reminder fees whose `source` names this invoice, or for all reminder fees if no id is given.
+ * It uses a range, because a partial index can't be defined with a regular expression.
  */
 export const buildFeeFilter = (invoiceId = "") => ({
   source: { $gte: SOURCE_PREFIX + invoiceId, $lt: `${SOURCE_PREFIX}${invoiceId}~` },

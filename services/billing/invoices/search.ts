@@ -1,4 +1,4 @@
-/** Converts the search parameters of the invoice list to MongoDB filters. Pure. */
+/** Converts the search parameters of the invoice list to MongoDB filters. This file does not access the database. */
 import type { Filter } from "mongodb";
 import type { Static, TObject } from "typebox";
 import type { InvoiceDoc } from "./model.ts";

@@ -1,6 +1,6 @@
 /**
- * A building's billing settings, such as who issues its invoices, its bank account, and how invoices are numbered.
- * Pure.
+ * A building's billing settings, such as who issues its invoices, its bank account, and how invoices are numbered. This
+ * file does not access the database.
  */
 import type { Static } from "typebox";
 import { type ResourceDoc, viewResource } from "#shared/fields";
@@ -30,7 +30,7 @@ export interface SettingsDoc extends ResourceDoc {
   taxId: string | null;
   iban: string | null;
   prefix: string;
-  /** The building's currency, or null if no manager has set it and the building has not charged anything yet. */
+  /** The building's currency, or null if no manager has set it yet. */
   currency: string | null;
   language: Language;
   paymentDays: number;

@@ -1,6 +1,6 @@
 /**
  * Computes the tax of an invoice as EN 16931 requires: the lines with the same category and rate are added up, and the
- * tax on that sum is rounded once. Pure.
+ * tax on that sum is rounded once. This file does not access the database.
  */
 import { computeIncludedTax, computeShare, splitByWeights } from "../basics/money.ts";
 

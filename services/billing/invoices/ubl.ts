@@ -1,4 +1,7 @@
-/** Renders an electronic invoice: EN 16931 in UBL 2.1 syntax. The standard prescribes the element order. Pure. */
+/**
+ * Renders an electronic invoice: EN 16931 in UBL 2.1 syntax. The standard prescribes the element order. This file does
+ * not access the database.
+ */
 import { DateTime } from "luxon";
 import { toOneLine } from "#shared/documents/envelope";
 import { getCurrencyDigits } from "#shared/formats/currency";

@@ -1,4 +1,4 @@
-/** Converts an invoice to the form that the API returns. Pure. */
+/** Converts an invoice to the form that the API returns. This file does not access the database. */
 import { viewOf } from "#shared/view";
 import { computeOutstanding, type InvoiceDoc } from "./model.ts";
 import { InvoiceSchema } from "./schemas.ts";

@@ -1,4 +1,4 @@
-/** Ledger entries for invoices. Pure. */
+/** Ledger entries for invoices. This file does not access the database. */
 
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { type Line, receivable, revenue, tax } from "../ledger/accounts.ts";

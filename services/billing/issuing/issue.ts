@@ -40,8 +40,9 @@ export interface IssueRequest {
 }
 
 /**
- * Returns transaction options that make a building's issuing transactions run one after the other. They all update one
- * counter, and a retry after a write conflict is expensive because it renders the documents again.
+ * Returns transaction options that make a building's issuing transactions run one after the other on each node. They
+ * compete for the building's number counters, and a retry after a write conflict is expensive because it renders the
+ * documents again.
  */
 export const issuingGroup = (buildingId: string) => ({
   group: `invoices of ${buildingId}`,

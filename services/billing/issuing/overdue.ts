@@ -32,7 +32,7 @@ export async function scheduleOverdueChecks(
 
 /**
  * Marks an invoice overdue if its due day has ended. Earlier releases stored a `dueAt` during the day, and such a time
- * is first moved to the end of that day. Pure.
+ * is first moved to the end of that day. It does not access the database.
  */
 function markOverdue(invoice: InvoiceDoc, timeZone: string, now: Date): InvoiceDoc {
   const dueAt = endOfDayAfter(invoice.dueAt ?? now, 0, timeZone);

@@ -16,7 +16,10 @@ export const pickSlot = (entryId: string): number =>
   Number.parseInt(entryId.slice(-4), 16) % SLOT_COUNT;
 
 export interface BalanceDoc {
-  /** The id has the form `{building}/{account}/{currency}/{day}/{slot}`. */
+  /**
+   * The id has the form `{building}/{account}/{currency}/{day}/{slot}`. A backfill or a repair puts `earlier` or
+   * `corrected` in place of the slot.
+   */
   _id: string;
   buildingId: string;
   /** The ledger account. All per-person accounts are grouped under `receivable` and `payable`. */

@@ -49,7 +49,7 @@ export interface PostingDoc extends Partial<PostingDays>, Partial<Caption> {
   countedOn?: string;
   /** The idempotency key, which names the business event: `payment.succeeded/{id}`. */
   cause: string;
-  /** In a reversal, the `cause` of the entry that is reversed. */
+  /** The `cause` of the entry that this entry reverses or replaces. */
   undoes?: string;
   subject: EntrySubject;
   /** Identifies the request that led to this posting. */
@@ -65,8 +65,8 @@ export interface Entry {
   /** When the money moved, as a day (`2026-12-01`) in the building's time zone or as an instant. The default is now. */
   movedOn?: string | Date;
   /**
-   * The `cause` of a mistaken entry that this entry reverses. The reversal then gets the day of that entry instead of
-   * `movedOn`, so that the two cancel out on every day that is not closed.
+   * The `cause` of a mistaken entry that this entry reverses or replaces. This entry then gets the day of that entry
+   * instead of `movedOn`, so that the mistake is corrected on every day that is not closed.
    */
   undoes?: string;
   /**

@@ -12,7 +12,10 @@ export const manualStateMachines = { "a receipt": receiptStates };
 export const manualSchemas = { Receipt: ReceiptSchema };
 
 export const manualEvents = {
-  /** A manager has changed the books by hand, for example by reversing a receipt or writing off a debt. */
+  /**
+   * Reports a step for the building's audit log, such as a reversed receipt or a written-off debt. Most steps are a
+   * manager's, but billing also reports its automatic revisions of reminder fees and write-offs.
+   */
   "books.corrected": event({
     step: Type.String({
       description: "What was done, such as `item_reversed` or `run_credited`.",

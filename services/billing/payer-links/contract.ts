@@ -60,7 +60,10 @@ export const MovableSchema = Type.Object({
 const linkFields = { buildingId: Id, accountId: Id, userId: Id };
 
 export const linkEvents = {
-  /** A user was linked to a payer account, or a manager has confirmed an existing link. */
+  /**
+   * A user was linked to a payer account, or a manager has confirmed a link or merged a user's account with another
+   * account.
+   */
   "payer_account.linked": event({ ...linkFields, by: oneOf("address", "manager") }),
   /** A manager has decided that a payer account does not belong to this user. */
   "payer_account.unlinked": event({

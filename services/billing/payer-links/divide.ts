@@ -33,8 +33,8 @@ const listCauseIds = ({ _id, paymentId, transferId }: ItemDoc): string[] =>
   [_id, paymentId ?? [], transferId ?? []].flat();
 
 /**
- * Returns true for a posting about a card payment, a refund, a dispute or a marketplace job. Only the logged-in user
- * can have caused such a posting.
+ * Returns true for a posting about a card payment, a refund, a dispute or a marketplace job. Such a posting belongs to
+ * the user, because only a logged-in user can pay by card or order a job.
  */
 const isUserAction = ({ cause }: PostingDoc): boolean =>
   /^(?:payment|refund|dispute|job)\./.test(cause);

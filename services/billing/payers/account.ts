@@ -1,4 +1,7 @@
-/** A payer account records what one person or firm owes a building. The payer doesn't need a user account. Pure. */
+/**
+ * A payer account records what one person or firm owes a building. The payer doesn't need a user account. This file
+ * does not access the database.
+ */
 import type { ResourceDoc } from "#shared/fields";
 import { fold } from "#shared/text/fold";
 import { nameKey } from "#shared/text/name-key";

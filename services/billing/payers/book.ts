@@ -2,7 +2,7 @@
  * The "book" is an in-memory unit of work for some payer accounts: their invoices, their other items such as receipts,
  * and the allocations that say which money pays which debt. Only this code moves money between them. The book knows
  * only what was loaded into it, and tracks its changes, so that any number of payments can be saved with a few database
- * commands. Pure.
+ * commands. This file does not access the database.
  */
 import { newId } from "#backbone/basics";
 import { revise } from "#shared/revise";

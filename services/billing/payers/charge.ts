@@ -28,8 +28,8 @@ function addPrepayment(
 }
 
 /**
- * Assigns each invoice to its payer account, and pays it from any credit on that account. Saves the accounts and
- * allocations, but the caller must save the invoices.
+ * Assigns each invoice to its payer account, and pays it from any credit on that account. Invoices in a service
+ * provider's name are skipped. Saves the accounts and allocations, but the caller must save the invoices.
  * @returns the invoices in the same order, with their accounts and previous balances
  */
 export async function chargeAccounts(

@@ -56,7 +56,7 @@ export async function loadPayers(
 
 /**
  * Returns the payer's account from the in-memory `accountBook`, and opens an account if there is none. Call
- * `loadPayers` first. Pure.
+ * `loadPayers` first. It does not access the database.
  * @param updatesContactDetails whether the account takes over the payer's name and address
  */
 export function findOrOpenAccount(

@@ -1,6 +1,6 @@
 /**
  * The items of a payer account, which are its lines other than invoices, such as receipts and opening balances. Also
- * defines allocations, which record which credit pays which debt. Pure.
+ * defines allocations, which record which credit pays which debt. This file does not access the database.
  */
 
 import type { Static } from "typebox";

@@ -181,7 +181,8 @@ async function findReversedItemIds(
 
 /**
  * Takes back `amount` from an invoice's allocations, because a node of an earlier release has reduced the invoice's
- * `paid`. Reversed items go first, and then card payments, which may have been refunded. Pure.
+ * `paid`. Reversed items go first, and then card payments, which may have been refunded. It does not access the
+ * database.
  */
 function reduceAllocations(
   accountBook: AccountBook,
@@ -202,7 +203,10 @@ function reduceAllocations(
     remaining -= accountBook.takeBack(itemId, accountBook.undo(_id, remaining));
 }
 
-/** Makes the allocations of an invoice add up to its field `paid`. An overpayment becomes credit. Pure. */
+/**
+ * Makes the allocations of an invoice add up to its field `paid`. An overpayment becomes credit. It does not access the
+ * database.
+ */
 function syncAllocations(
   accountBook: AccountBook,
   invoice: InvoiceDoc,

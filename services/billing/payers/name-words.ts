@@ -1,4 +1,7 @@
-/** Compares people's names, allowing for the different ways in which banks and other software write them. Pure. */
+/**
+ * Compares people's names, allowing for the different ways in which banks and other software write them. This file does
+ * not access the database.
+ */
 import { fold } from "#shared/text/fold";
 
 const IGNORED_WORDS = new Set(

@@ -1,7 +1,8 @@
 /**
- * Keeps bank transfers from before a payer's opening balance from counting twice, since the balance already includes
- * them. Such a transfer gets an offset: an item of the kind `opening` with the same day and the opposite amount. So it
- * doesn't matter whether the transfer or the balance is entered first, and either can be undone.
+ * Keeps a bank transfer from counting twice if a payer's opening balance already includes it. That is assumed if the
+ * transfer is older than both the balance and the payer's first invoice. Such a transfer gets an offset: an item of the
+ * kind `opening` with the same day and the opposite amount. So it doesn't matter whether the transfer or the balance is
+ * entered first, and either can be undone.
  */
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";

@@ -1,6 +1,6 @@
 /**
  * A receipt is a payment that a manager has recorded for one invoice. The payer account holds the money as an item with
- * the same id. Pure.
+ * the same id. This file does not access the database.
  */
 import type { Static } from "typebox";
 import type { ResourceDoc } from "#shared/fields";

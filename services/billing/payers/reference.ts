@@ -1,7 +1,7 @@
 /**
  * Payment references for a whole payer account, which are used for debts that have no invoice. A reference contains a 0
  * and the last seven characters of the account's id. It can't be mistaken for an invoice's reference, because those
- * never have a 0 in that place. Pure.
+ * never have a 0 in that place. This file does not access the database.
  */
 import { buildReference } from "../basics/reference.ts";
 

@@ -10,7 +10,10 @@ import { receipts } from "../payers/receipts.ts";
 import { accounts, items } from "../payers/repository.ts";
 import type { StillOwesFees } from "./keep-payers.ts";
 
-/** Erases the managers' notes and reasons about an account's payments, because they may name the payer. */
+/**
+ * Erases the managers' notes and reasons about an account's payments, because they may name the payer. Also erases the
+ * IBANs on these payments.
+ */
 async function eraseNotes(tx: Tx<"billing">, accountId: string): Promise<void> {
   const accountItems = await items(tx)
     .find({ accountId }, { projection: { withdrawn: 1 } })

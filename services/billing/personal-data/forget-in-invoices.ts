@@ -7,8 +7,8 @@ import { toResidentBuyer } from "../invoices/settings.ts";
 import type { StillOwesFees } from "./keep-payers.ts";
 
 /**
- * Removes the user's id from their invoices. Issued invoices keep the name and address, because the law requires that
- * they are retained.
+ * Unlinks the user's invoices from their user account. Issued invoices keep the name and address, because the law
+ * requires that they are retained.
  */
 export async function forgetInInvoices(
   tx: Tx<"billing">,

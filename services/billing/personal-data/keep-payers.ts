@@ -8,8 +8,9 @@ import { accounts } from "../payers/repository.ts";
 export type StillOwesFees = (buildingId: string) => Promise<boolean>;
 
 /**
- * Removes a deleted user's id from the lists of payers that managers have entered for units. An entry that has ended
- * also loses its name. It stays in the list, so that its days are not charged to the next payer.
+ * Unlinks a deleted user from the lists of payers that managers have entered for units, by moving their id from
+ * `payerId` to `formerPayerId`. An entry that has ended also loses its name and address. It stays in the list, so that
+ * its days are not charged to the next payer.
  */
 export async function keepPayers(
   tx: Tx<"billing">,

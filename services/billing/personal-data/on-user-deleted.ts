@@ -9,7 +9,10 @@ import { forgetInInvoices } from "./forget-in-invoices.ts";
 import { keepPayers } from "./keep-payers.ts";
 
 export const onUserDeleted = {
-  /** Erases a deleted user's personal data. Amounts are kept for accounting, but their link to the user is removed. */
+  /**
+   * Erases a deleted user's personal data, except what accounting must keep, such as amounts and the name on an issued
+   * invoice. These records lose their link to the user account.
+   */
   "user.deleted": {
     batch: false,
     handle: async ({ payload: { userId } }, tx, { call }) => {

@@ -83,7 +83,7 @@ async function issueFeeInvoice(
 
 /**
  * Charges a reminder fee again after a credit note has cancelled it. The new invoice is booked on the same day as that
- * credit note.
+ * credit note, or on the first open day if that day is closed.
  */
 export async function chargeAgain(tx: Tx<"billing">, fee: InvoiceDoc): Promise<void> {
   const { buildingId, payerId, account, accountId, currency, language, buyer, lines } =

@@ -1,6 +1,6 @@
 /**
  * Determines which debts were paid by a given day, as if every payment had been entered on the day on which it was
- * made. Pure.
+ * made. This file does not access the database.
  */
 import type { AllocationDoc } from "../payers/item.ts";
 

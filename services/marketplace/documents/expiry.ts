@@ -1,6 +1,7 @@
 /**
  * The timer for a provider's document, such as proof of insurance. It reminds the provider 30 days before the document
- * expires, and suspends the provider on expiry. Neither happens if a newer document has replaced the document.
+ * expires, and suspends a verified provider on expiry. Neither happens if a newer document has replaced the document. A
+ * document that is uploaded within its last 30 days gets no reminder.
  */
 
 import { type JobKind, untilDone } from "#backbone";

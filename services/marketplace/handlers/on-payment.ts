@@ -52,8 +52,9 @@ async function findRefusalReason(tx: MarketTx, job: JobDoc): Promise<string | un
 }
 
 /**
- * Publishes `job.refused` for a payment that no job is waiting for, so that the billing service refunds it. If the
- * quote is already booked, the reason is that it has been paid before. Otherwise the payment came too late.
+ * Publishes `job.refused` for a payment that matches no waiting job, so that the billing service refunds it. If the
+ * quote is already booked, the event's reason says that it has been paid before. In all other cases, the reason says
+ * that the payment came too late.
  */
 async function refuseUnexpectedPayment(
   tx: MarketTx,

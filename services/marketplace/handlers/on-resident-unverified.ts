@@ -6,7 +6,8 @@ import { jobs, quotes } from "../repository.ts";
 export const onResidentUnverified = {
   /**
    * When a resident moves out, cancels their open quotes and their jobs that have not begun. If the resident still
-   * lives in another unit of the building, the quotes and jobs move to that unit instead.
+   * lives in another unit of the building, the quotes and jobs move to that unit instead. Orders that they placed for
+   * the building are not affected.
    */
   "resident.unverified": {
     handle: async ({ payload }, tx, { call }) => {

@@ -18,8 +18,8 @@ import { SYSTEM_ACTOR_ID } from "../system.ts";
 
 export const onUserDeleted = {
   /**
-   * Cancels the deleted user's open quotes and their jobs that have not begun, and then erases the user's personal
-   * data. Quotes, jobs and reviews are kept without a link to the user.
+   * Cancels the deleted user's open quotes and their jobs that have not begun, except the orders that they placed for a
+   * building. Then erases the user's personal data. Quotes, jobs and reviews are kept without a link to the user.
    */
   "user.deleted": async ({ payload: { userId } }, tx) => {
     await cancelOpenOrders(

@@ -69,7 +69,10 @@ export interface Proposal extends Span {
 
 export const ENDED_STATUSES: readonly JobStatus[] = ["completed", "cancelled"];
 
-/** How long the customer has to pay for a new job. The provider's hours are reserved during this time. */
+/**
+ * How long the customer has to pay for a new job, unless the work begins sooner. The provider's hours are reserved
+ * during this time.
+ */
 const PAYMENT_WINDOW_MINUTES = 15;
 /**
  * How long after the payment deadline an unpaid job is cancelled. The delay leaves time for the billing service's

@@ -220,7 +220,8 @@ export const canModerate = ({ buildingIds }: ListingDoc, actor: Actor): boolean 
 
 /**
  * Returns whether the actor may read a listing. Members of a building in which the listing has ever been available
- * (`everIn`) can still read it, because their quotes may refer to it.
+ * (`everIn`) can still read it, because their quotes may refer to it. A hidden listing is readable only by its provider
+ * and its moderators.
  */
 export const canSee = (listing: ListingDoc, actor: Actor): boolean =>
   listing.userId === actor.userId ||

@@ -34,8 +34,8 @@ function computeMedian(values: readonly number[]): number | null {
 }
 
 /**
- * Returns the median number of seconds from a request to its first offer, for the quotes of the last 30 days. Returns
- * null if none of these quotes has an offer.
+ * Returns the median number of seconds from a request to its first offer, for up to 1,000 quotes of the last 30 days.
+ * Returns null if no quote of these days has an offer.
  */
 async function loadMedianSecondsToOffer(db: Db, now: Date): Promise<number | null> {
   const firstId = firstIdAt(earlier(now, SAMPLE_DAYS * DAY_MS));

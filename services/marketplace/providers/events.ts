@@ -119,8 +119,8 @@ function publishAdmission(
 }
 
 /**
- * Updates a provider's listings after the provider has changed. A listing stores the provider's name and rating, and is
- * available only where the provider may work.
+ * Updates a provider's listings, except the closed ones, after the provider has changed. A listing stores the
+ * provider's name and rating, and is available only where the provider may work.
  */
 async function updateListings(tx: MarketTx, provider: ProviderDoc): Promise<void> {
   const filter = { providerId: provider._id, status: { $ne: "closed" as const } };

@@ -13,7 +13,7 @@ import { TicketStaffOnlyError } from "./errors.ts";
 
 export interface WorkLocation {
   buildingId: string;
-  /** The unit in which the customer lives, or null if the customer asks as a member of staff. */
+  /** The unit in which the customer lives, or null if they don't live in the building, like most staff. */
   unitId: string | null;
 }
 

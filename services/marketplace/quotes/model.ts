@@ -80,7 +80,10 @@ export interface QuoteDoc extends ResourceDoc {
   forBuilding?: boolean;
   byCaretaker?: boolean;
   buildingId: string;
-  /** The unit in which the customer lives, or null if the customer asks as a member of staff. */
+  /**
+   * The unit in which the customer lives. It is null if they don't live in the building or have deleted their account,
+   * and for a manager's request without a listing.
+   */
   unitId: string | null;
   ticketId: string | null;
   description: string;
@@ -102,7 +105,10 @@ export interface QuoteDoc extends ResourceDoc {
   counters: CounterOffer[];
   expiresAt: Date | null;
   jobId: string | null;
-  /** True once the quote's job is booked. From then on, contact details in the quote's texts are not masked. */
+  /**
+   * True once the quote's job is booked. From then on, contact details are not masked in the description, offers and
+   * counter-offers.
+   */
   booked: boolean;
   /**
    * The payments that the billing service is refunding because they booked no job. They are remembered so that they

@@ -11,7 +11,10 @@ interface TimerData {
   jobId: string;
 }
 
-/** Makes the job's waiting reviews visible in one transaction, so that neither side can react to the other's review. */
+/**
+ * Makes the job's waiting reviews visible in one transaction, so that neither side can react to the other's review. A
+ * review that AI moderation has flagged stays hidden.
+ */
 export async function revealReviews(tx: MarketTx, jobId: string): Promise<void> {
   for (const before of await reviews(tx).find({ jobId, status: "waiting" }).toArray()) {
     const after = reveal(before, tx.now);

@@ -40,7 +40,7 @@ export const issueInvoice = implement(
         });
         return viewInvoice(invoice as InvoiceDoc);
       },
-      // A building's invoices share one number counter, so their transactions run one after the other.
+      // A building's invoices share a number counter, so each node runs these transactions one after the other.
       issuingGroup(buildingId),
     );
   },

@@ -74,8 +74,8 @@ async function changeRun(
       checkVersion(currentRun, ifMatch);
       return change(tx, currentRun);
     },
-    // Shares a queue with the transactions that issue the building's invoices, so that this change never runs while a
-    // batch of invoices is being issued.
+    // Shares a queue with the transactions that issue the building's invoices, so that this change waits for a batch
+    // that this node is issuing.
     issuingGroup(buildingId),
   );
   return viewRun(store.db, run);

@@ -24,8 +24,8 @@ import { saveFeeUnits } from "../save-fee-units.ts";
 import { findRelationWarning, RELATIONS } from "../unit-payers.ts";
 
 /**
- * Checks that each new `payerId` is a user who lives or works in the building. Ids that are already stored are not
- * checked, so that a client can send back an unchanged list of payers even if one of them has left.
+ * Checks that each new `payerId` is a user who works in the building, or is a past, present or future resident. Ids
+ * that are already stored are not checked, so that a client can always send back an unchanged list of payers.
  * @throws PayerUnknownError
  */
 async function checkPayers(

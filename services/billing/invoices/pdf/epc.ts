@@ -1,4 +1,7 @@
-/** The content of the QR code from which a banking app fills in a SEPA transfer (EPC069-12, version 002). Pure. */
+/**
+ * The content of the QR code from which a banking app fills in a SEPA transfer (EPC069-12, version 002). This file does
+ * not access the database.
+ */
 import { isSEPACountry } from "ibantools";
 import { formatFixedPoint } from "../../basics/decimals.ts";
 import { computeOutstanding, type InvoiceDoc } from "../model.ts";

@@ -1,4 +1,4 @@
-/** Formats fixed-point integers for a locale. Pure. */
+/** Formats fixed-point integers for a locale. This file does not access the database. */
 import { asNumericString, getNumberFormat } from "#shared/money";
 import { formatFixedPoint } from "../../basics/decimals.ts";
 

@@ -88,7 +88,7 @@ function validateIbans(ibans: readonly string[]): string[] {
 }
 
 /**
- * Returns the display name of a user who lives or works in the building.
+ * Returns the display name of a user who works in the building, or is a past, present or future resident.
  * @throws PayerUnknownError for any other id
  */
 async function loadUserName(

@@ -143,8 +143,9 @@ function sumMonths(
 }
 
 /**
- * Finds the periods of the fee plans that have no issued invoices, or that still have drafts. It doesn't check whether
- * every single unit was invoiced, because that is too slow to do on each visit to the overview page.
+ * Finds the fee plans' periods that have no issued invoices, or that still have drafts. Closed and future periods are
+ * left out. It doesn't check whether every single unit was invoiced, because that is too slow to do on each visit to
+ * the overview page.
  */
 async function findUnchargedPeriods(
   db: Db,
