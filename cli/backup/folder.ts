@@ -38,8 +38,8 @@ export function listFolders(folder: string): string[] {
 const NO_SPACE_CODES = ["ENOSPC", "EDQUOT", "EFBIG"];
 
 /**
- * Converts a file system error of a backup into an error that tells the user what to do. Returns undefined for any
- * other error.
+ * Converts a backup's file system error into an error that tells the user what to do, if the disk is full or the
+ * backup's folder already exists. Returns undefined for any other error.
  */
 export function toDiskError(error: unknown, backupsDir: string): StartError | undefined {
   const code = String(getField(error, "code"));

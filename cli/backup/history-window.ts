@@ -10,8 +10,8 @@ import { say } from "../terminal/say.ts";
 
 const PARAMETER = "minSnapshotHistoryWindowInSeconds";
 /**
- * MongoDB's history window is the time for which it keeps a snapshot readable. The backup regularly sets that window to
- * its own duration so far plus this margin.
+ * MongoDB's history window is the time for which it keeps a snapshot readable. The backup regularly raises that window
+ * to at least its own duration so far plus this margin.
  */
 const MARGIN_SECONDS = 600;
 const RAISE_INTERVAL_MS = 60_000;

@@ -55,7 +55,8 @@ const DURABLE = { writeConcern: { w: "majority", journal: true } } as const;
 
 /**
  * Restores the services' databases from a backup. The caller must have checked the backup's files with `verifyFiles`.
- * @returns sentences for the operator that say which services or jobs the restore has paused or resumed
+ * @returns sentences for the operator that say which pauses of services or jobs the restore has ended, kept or brought
+ * back
  * @throws StartError if existing data or another interrupted restore are in the way
  */
 export async function restoreServices(options: RestoreOptions): Promise<string[]> {

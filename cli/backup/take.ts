@@ -65,8 +65,8 @@ const COLLECTION_CHANGED_CODES = [246, 175, 43];
 class CollectionsGoneError extends Error {}
 
 /**
- * Writes a new backup, and returns its folder and manifest. If collections are created or dropped in the meantime, the
- * backup starts again, with up to five attempts.
+ * Writes a new backup, and returns its folder and manifest. If a change of the collections disturbs it, such as a
+ * dropped collection, the backup starts again, with up to five attempts.
  * @throws StartError for a failure that the user can fix, such as a full disk
  */
 export async function takeBackup(options: BackupOptions): Promise<Backup> {

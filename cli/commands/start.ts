@@ -52,8 +52,8 @@ import { claimPorts } from "../system/ports.ts";
 import { formatElapsed, run, say } from "../terminal/say.ts";
 
 /**
- * How long a node may take to shut down before it is killed, which loses no data. MongoDB and RabbitMQ get another 6 s
- * afterwards, so a shutdown takes up to about 15 s.
+ * How long a node may take to shut down, in addition to DRAIN_NOTICE_MS, before it is killed. Killing it loses no data.
+ * MongoDB and RabbitMQ get another 6 s afterwards, so by default a shutdown takes up to about 15 s.
  */
 const NODE_STOP_TIMEOUT_MS = 8_000;
 

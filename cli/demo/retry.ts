@@ -15,7 +15,7 @@ export interface RetryOptions {
 }
 
 /**
- * Calls `work` until it succeeds, and doubles the pause after each failure.
+ * Calls `work` until it succeeds, and doubles the pause after each failure, up to 2 s.
  * @throws the last error, if it is not transient or the time has run out
  */
 export async function retry<T>(

@@ -5,7 +5,7 @@ import type { SmtpFailure } from "../../services/notifications/channels/smtp-ver
 import { Advice } from "../terminal/report.ts";
 import { StartError } from "../terminal/say.ts";
 
-/** What the operator should do about each of nodemailer's error codes. */
+/** What the operator should do about some of nodemailer's error codes. Other codes count as connection problems. */
 const REMEDIES: Readonly<Record<string, string>> = {
   EAUTH: "correct user and password in SMTP_URL, with special characters as %xx",
   EENVELOPE: "check the recipient, and that the login of SMTP_URL may send as SMTP_FROM",

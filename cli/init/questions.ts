@@ -20,8 +20,8 @@ export const SETTING_OPTIONS = {
   amqp: stringOption,
 };
 /**
- * The upper limit for `--keep`, the number of nightly backups. A restore deletes again the accounts that were deleted
- * after the backup, but these deletions are recorded for only 30 days. Restoring an older backup would bring deleted
+ * The upper limit for `--keep`, the number of nightly backups. A restore repeats the account deletions that happened
+ * after the backup, but by default these are recorded for only 30 days. Restoring an older backup would bring deleted
  * accounts back.
  */
 const MAX_KEPT_BACKUPS = 30;

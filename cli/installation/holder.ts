@@ -35,7 +35,7 @@ export function recordHolder(dataDir: string): void {
 }
 
 /**
- * Returns the other process that is using the data directory, or undefined if that process is no longer running.
+ * Returns the other running process that is using the data directory, or undefined if there is none.
  * @param pid the process to check, by default the pid that is recorded in the directory
  */
 export function findHolder(
@@ -52,8 +52,8 @@ export function findHolder(
 }
 
 /**
- * Returns the Residents command that the process runs, such as `backup`, or undefined if it runs none or has ended. Our
- * own pid also gives undefined, because a restarted container may reuse the pid of the previous run.
+ * Returns which of the commands `start`, `admin`, `backup` and `restore` the process runs, or undefined if it runs none
+ * of them. Our own pid also gives undefined, because a restarted container may reuse the pid of the previous run.
  */
 export function findCommand(pid: number): string | undefined {
   if (!(pid > 0) || pid === process.pid || !isAlive(pid)) return undefined;

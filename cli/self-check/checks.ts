@@ -27,7 +27,7 @@ import {
 import { describeFailure } from "../terminal/say.ts";
 
 export interface CheckContext extends HealthUrls {
-  /** The gateway's health report, or undefined if the gateway does not respond. */
+  /** The gateway's health report, or undefined if this machine has no gateway or the gateway does not respond. */
   health: Health | undefined;
   connect: () => Promise<Databases>;
   now: number;

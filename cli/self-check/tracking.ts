@@ -100,8 +100,8 @@ function markPresent(
 
 /**
  * Returns a list with a copy of the tracked fault, marked as absent, or an empty list if the fault can be forgotten.
- * `told` says what the administrators were last e-mailed. A fault that was e-mailed as ended is kept for a day, so that
- * its return is recognised.
+ * `told` says what the administrators were last e-mailed. A fault that was e-mailed as ended is kept until it has been
+ * absent for a day, so that its return is recognised.
  */
 function markAbsent(
   { absentSince, ...entry }: TrackedFault,

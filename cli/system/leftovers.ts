@@ -18,7 +18,8 @@ export const buildFolderMarker = (folder: string): Record<string, string> => ({
 });
 
 /**
- * Stops all processes that are marked as using `folder`. They get SIGTERM, and SIGKILL after `stopMs`.
+ * Stops all processes that are marked as using `folder`. The parent processes get SIGTERM, and up to `stopMs` to exit.
+ * All that remain then get SIGKILL.
  * @param label the name of the processes in the printed message. Without it, nothing is printed.
  */
 export async function stopLeftovers(

@@ -2,8 +2,8 @@
 const DUPLICATE_SIGNAL_MS = 1_000;
 
 /**
- * On Ctrl-C or SIGTERM, runs `cleanUp` and then exits with code 130. A second signal exits immediately. An uncaught
- * error also runs `cleanUp`, and exits with code 1.
+ * On Ctrl-C or SIGTERM, runs `cleanUp` and then exits with code 130. Another signal more than a second later exits
+ * without waiting for `cleanUp`. An uncaught error also runs `cleanUp`, and exits with code 1.
  */
 export function onInterrupt(cleanUp: () => Promise<void>): void {
   let cleanupStartedAt: number | undefined;

@@ -1,4 +1,4 @@
-/** A banner above every view, which tells an administrator that the server's self-check has found a fault. */
+/** A banner above the current view, which tells an administrator that the server's self-check has found a fault. */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { useApi } from "../api/hooks.ts";

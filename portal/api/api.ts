@@ -69,8 +69,8 @@ const request = createClient({ url: location.origin }).request as unknown as Req
 /** The delays before the first and the second retry of a request. */
 const RETRY_DELAYS_MS = [500, 2_000];
 /**
- * Returns whether a failed request is safe to retry. POST requests to `/auth/` are not, because these routes ignore the
- * idempotency key and would run twice.
+ * Returns whether a failed request is safe to retry. POST requests to `/auth/` are not, because most of these routes
+ * ignore the idempotency key and would run twice.
  */
 const isRepeatable = (method: Method, path: string): boolean =>
   method !== "post" || !path.startsWith("/auth/");

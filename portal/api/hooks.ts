@@ -1,6 +1,6 @@
 /**
- * The hooks with which views read and change data. All displayed data is refetched after each user action, and whenever
- * the server's live stream reports a change.
+ * The hooks with which views read and change data. All displayed data is refetched after each user action. Most of it
+ * is also refetched when the server's live stream reports a change.
  */
 import {
   keepPreviousData,

@@ -12,8 +12,8 @@ import { getAccessToken } from "./session.ts";
 const BATCH_WINDOW_MS = 300;
 const RECONNECT_DELAY_MS = 5_000;
 /**
- * API paths whose changes the stream doesn't report. A change in the stream refetches them only if their last request
- * failed.
+ * API paths that a change in the live stream refetches only if their last request failed. The stream reports no changes
+ * of buildings or avatars.
  */
 const UNSTREAMED_PATHS: readonly unknown[] = ["/buildings", "/avatar-links"];
 

@@ -12,7 +12,8 @@ export interface Column<Row> {
   /** Renders the cell. Without this function, the formatted `value` is shown. */
   cell?: (row: Row) => ComponentChildren;
   /**
-   * Marks the values as amounts in minor units of this currency, such as cents. The table then shows the column's sum.
+   * Marks the values as amounts in minor units of this currency, such as cents. The column also gets a sum, unless the
+   * table shows only one page of a longer list.
    */
   currency?: string | ((row: Row) => string) | undefined;
   numeric?: true;

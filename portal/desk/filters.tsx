@@ -78,8 +78,8 @@ export function Filters(): VNode {
   const colleagues = staff
     .filter(({ userId }) => userId !== me.id)
     .map(({ userId, displayName }) => [userId, displayName] as const);
-  // On a phone, the select fields are collapsed at first unless one is in use, because they would push the tickets off
-  // the screen.
+  // On a phone, the select fields are collapsed at first, because they would push the tickets off the screen. They
+  // start expanded if a priority, assignee or category is chosen.
   const [isExpanded, setExpanded] = useState(
     Boolean(query.priority ?? query.assignee ?? query.category),
   );

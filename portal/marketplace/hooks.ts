@@ -20,6 +20,6 @@ export function useOwnProvider(enabled = true): Loadable<Provider | null> {
  */
 export const toParty = ({ side }: Pick<Quote, "side">): Party => side ?? "manager";
 
-/** Returns one of the user's buildings by its id, or undefined if the user doesn't live or work there. */
+/** Returns the building with this id, or undefined if it is not among the user's buildings. */
 export const useBuildingById = (buildingId: string | undefined): Building | undefined =>
   usePerson().buildings.find(({ id }) => id === buildingId);

@@ -1,4 +1,7 @@
-/** The layout that all pages of the money section share: the title, the tabs and the loading of the billing settings. */
+/**
+ * The layout that the main pages of the money section share: the title, the tabs and the loading of the billing
+ * settings.
+ */
 import type { ComponentChildren, VNode } from "preact";
 import type { BillingSettings } from "../api/api.ts";
 import { type Loadable, useApi } from "../api/hooks.ts";

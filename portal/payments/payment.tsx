@@ -41,8 +41,8 @@ export default function PaymentPage({ id }: { id: string }): VNode {
           (isOpen(payment) && (isSent || (hasReturnedUnpaid && !payment.failure)))),
     },
   );
-  // When the payment finishes, the page's data are reloaded. The paid booking, quote or invoice changes too, and the
-  // live update stream doesn't report that.
+  // When the payment finishes, the page's data are reloaded. A paid quote or invoice changes too, and the live update
+  // stream doesn't report that.
   const isFinished = paymentQuery.data !== undefined && !isOpen(paymentQuery.data);
   useEffect(() => {
     if (isFinished) void refetchAll();

@@ -79,8 +79,8 @@ export function RefundButton({ payment }: { payment: Payment }): VNode | null {
 }
 
 /**
- * Lists a payment's refunds. It polls the refunds and the invoice until the money has been sent and the credit note has
- * been issued.
+ * Lists a payment's refunds. For up to 90 seconds, it polls the refunds and the invoice until the money has been sent
+ * and the credit note has been issued.
  */
 function Refunds({ id, invoiceId }: { id: string; invoiceId: string }): VNode {
   const shouldPoll = usePollingWindow(true);

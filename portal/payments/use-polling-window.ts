@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 
-/** How long a page polls for a result from the payment provider. The server notices a lost webhook within this time. */
+/** How long a page polls for a result from the payment provider, which normally arrives within seconds as a webhook. */
 const POLLING_WINDOW_MS = 90_000;
 
 /**

@@ -6,8 +6,8 @@ const MAX_UNSHRUNK_BYTES = 1_500_000;
 const MAX_SIDE_PIXELS = 2_400;
 
 /**
- * Scales a photo down and converts it to JPEG. Returns the original file if it is already small, or if the browser
- * can't decode it.
+ * Scales a photo down and converts it to JPEG. Returns the original file if it is already small, if the browser can't
+ * convert it, or if the JPEG would be larger.
  */
 export async function shrinkPhoto(file: File): Promise<File> {
   // HEIC files are converted even if they are small, because most browsers can't display them.

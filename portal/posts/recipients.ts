@@ -1,4 +1,4 @@
-/** Pure functions that determine whom an announcement addresses, and who of them can be reached. */
+/** Functions that determine whom an announcement addresses, and who of them can be reached. They send no requests. */
 import type { Household } from "../api/api.ts";
 
 export interface Addressee {

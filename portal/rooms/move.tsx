@@ -1,4 +1,4 @@
-/** The page that moves a booking to another time. The booking keeps its length, and therefore its price. */
+/** The page that moves a booking to another time. The booking keeps its price, and normally also its length. */
 import type { VNode } from "preact";
 import type { Booking } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";

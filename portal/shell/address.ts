@@ -16,8 +16,8 @@ export const withoutBuilding = (address: string): string =>
   address.replace(BUILDING_PREFIX, "/app/");
 
 /**
- * Inserts a building into a view's URL: `/app/money` becomes `/app/b/<id>/money`. A URL that already names a building,
- * or isn't a view of the portal, is returned unchanged.
+ * Inserts a building into a view's URL: `/app/money` becomes `/app/b/<id>/money`. A URL that already names a building
+ * is returned unchanged, and so are `/app/join` and URLs that aren't views of the portal.
  */
 export const inBuilding = (
   buildingId: string | null | undefined,

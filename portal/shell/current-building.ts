@@ -1,6 +1,6 @@
 /**
- * Decides which building a tab shows. In order of preference: the building of the open record, the building in the URL,
- * or the building that was used last.
+ * Decides which building a tab shows. In order of preference: the building of the open record (for staff), the building
+ * in the URL, or the building that was used last.
  */
 import { useLayoutEffect, useState } from "preact/hooks";
 import type { Building, User } from "../api/api.ts";

@@ -5,14 +5,14 @@ import type { Building, User } from "../api/api.ts";
 
 export interface Person {
   me: User;
-  /** The buildings in which the user lives or works. */
+  /** The buildings in which the user lives or works. An administrator has all buildings. */
   buildings: readonly Building[];
   /** The selected building. It is undefined if the user has no building. */
   building: Building | undefined;
   selectBuilding(buildingId: string): void;
   /** Whether the user lives in the selected building. */
   isResident: boolean;
-  /** Whether the user is a caretaker or manager of the selected building. */
+  /** Whether the user is a caretaker or manager of the selected building. An administrator counts as a manager. */
   isStaff: boolean;
   isManager: boolean;
   isProvider: boolean;

@@ -1,6 +1,6 @@
 /**
- * A switch between the current building and all buildings. It appears next to the title of each view that can show
- * both.
+ * A switch between the current building and all buildings. A user with several buildings sees it next to a view's
+ * title.
  */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";

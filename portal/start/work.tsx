@@ -160,7 +160,7 @@ export function Work({
 }
 
 /**
- * Lists the tickets that are assigned to the user in all their buildings, with the earliest deadline first. For a
+ * Lists up to eight open tickets that are assigned to the user in any building, with the earliest deadline first. For a
  * manager, an empty list is hidden.
  */
 export function Assigned(): VNode | null {

@@ -134,8 +134,8 @@ export function Composer({
         if (!isTransientError(error)) setTicketAtFirstAttempt(undefined);
         throw error;
       });
-    // Upload the photos first, because the comment notifies the recipients, who should then find the photos. Only a
-    // comment that raises an alarm is sent before the photos.
+    // Upload the photos first, because the comment notifies the recipients, who should then find the photos. A comment
+    // about a danger is urgent, so it is sent before the photos.
     if (isAlarming) await trySendText();
     await photos.uploadAll((file) =>
       api.post("/tickets/{id}/attachments", { path, file }),

@@ -28,8 +28,8 @@ export const needsSkipStart = (
   undefined;
 
 /**
- * Returns functions that start and resolve the ticket. If the ticket has no assignee, they first assign it to the
- * current user.
+ * Returns functions that start and resolve the ticket. If the ticket has no assignee and the current user is on the
+ * building's staff, they first assign it to that user.
  */
 export function useWorkActions(ticket: Ticket) {
   const { me } = usePerson();

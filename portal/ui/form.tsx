@@ -37,7 +37,10 @@ function toFormValues(data: FormData): FormValues {
 }
 
 export interface FormProps {
-  /** If set, the user's input is saved as a draft under this name until the form is sent. Example: `comment/${id}`. */
+  /**
+   * If set, the user's input is saved as a draft under this name until the form is sent. Passwords are not saved.
+   * Example: `comment/${id}`.
+   */
   draft?: string;
   /**
    * Set it if the form edits a stored record. Fields that the user hasn't changed are then updated when the record

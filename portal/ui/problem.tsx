@@ -37,8 +37,8 @@ export function ErrorAlert({
 }
 
 /**
- * Returns the main message and the detail lines for an error. The API's messages are in English, so users of other
- * languages get a general translated sentence, with the English message as a detail.
+ * Returns the main message and the detail lines for an error. The API's messages are in English. So if the error code
+ * has no translation, users of other languages get a general translated sentence, with the English message as a detail.
  */
 function describeError(
   error: unknown,

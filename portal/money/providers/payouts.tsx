@@ -25,8 +25,8 @@ const isPending = ({ unsentTransfers = [] }: PayoutRun): boolean =>
   unsentTransfers.some(({ status }) => status === "pending");
 
 /**
- * Polls a payout run, and reloads the page's data once Stripe has accepted or rejected its transfers. The live update
- * stream doesn't report this.
+ * Polls a payout run for up to 90 seconds, and reloads the page's data once Stripe has accepted or rejected its
+ * transfers. The live update stream doesn't report this.
  */
 function RunWatcher({ id }: { id: string }): null {
   const shouldPoll = usePollingWindow(id);
