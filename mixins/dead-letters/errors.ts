@@ -76,7 +76,7 @@ export const ReplayUnderWayError = conflict(
   "It is already being replayed. With force it can be sent again with the same eventId, but not with a new one, because both could take effect.",
 );
 
-/** A bulk operation skips a dead letter with this error if somebody else has replayed it since it was selected. */
+/** A bulk replay skips a dead letter with this error if somebody else has replayed it since it was selected. */
 export const SentMeanwhileError = conflict(
   "DEAD_LETTER_SENT_MEANWHILE",
   "It has been replayed since it was selected, and has failed again. Select it again to replay it once more.",

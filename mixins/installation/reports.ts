@@ -113,8 +113,8 @@ export class NodeReports {
   }
 
   /**
-   * Writes this node's status report now, after a consumer or job runner has changed. It first waits for a running
-   * write, which may lack the change. It waits at most 3 seconds in total, and never rejects.
+   * Writes this node's status report now, after a job runner with schedules has started or stopped. It first waits for
+   * a running write, which may lack the change. It waits at most 3 seconds in total, and never rejects.
    */
   async announce(): Promise<void> {
     const reporting = Promise.resolve(this.#pendingWrite).then(() => this.beat());

@@ -82,7 +82,10 @@ export class TransactionAttempt {
   mustRepeat = false;
   /** Whether nested transactions have waited for each other's locks. */
   hasDeadlock = false;
-  /** Whether the transaction's callback has called an action, and that action has committed a transaction of its own. */
+  /**
+   * Whether the transaction's callback has called an action on this node, and that action has committed writes in a
+   * transaction of its own.
+   */
   hasCalleeCommit = false;
   /** Detects overlapping reads and writes. It is set while several event handlers share this attempt. */
   batch: Batch | undefined;

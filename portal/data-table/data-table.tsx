@@ -70,7 +70,7 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
   const [rowLimit, setRowLimit] = useRowLimit(path);
   const matches = table.getRowModel().rows;
   const matchingRows = matches.map(({ original }) => original);
-  // Only rows that match the filter count as selected, so that an action never affects a hidden row.
+  // Only rows that match the filter count as selected, so that an action never affects a row that the filter hides.
   const selectedRows = matches
     .filter((row) => row.getIsSelected())
     .map(({ original }) => original);

@@ -20,7 +20,10 @@ const enableChannels = (...channels: readonly Channel[]): ChannelChoice =>
 
 /** The topics by which notifications are grouped. People choose their channels per topic, except for critical topics. */
 export const TOPICS = {
-  /** Messages about the account's security, such as address verification, password resets and disabled addresses. */
+  /**
+   * Messages about the account, such as invitations, address verification, password resets, and disabled addresses or
+   * webhooks.
+   */
   account: {
     urgency: "critical",
     defaults: enableChannels("in_app", "email", "sms", "push"),

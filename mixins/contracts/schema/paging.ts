@@ -86,8 +86,8 @@ export function decodeCursor(
 }
 
 /**
- * A position in a list that is sorted by the time of the last change. The id orders items that changed in the same
- * millisecond.
+ * A position in a list that is sorted by a time, usually that of the last change. The id orders items with the same
+ * time.
  */
 export interface Change {
   at: Date;

@@ -1,6 +1,6 @@
 /**
- * Handles the payers that a manager has entered for a unit. They are charged instead of the unit's owners and tenants.
- * This file does not access the database.
+ * Handles the payers that a manager has entered for a unit. They are charged instead of the unit's owners, its tenants
+ * or both, depending on which fees they pay. This file does not access the database.
  */
 import { v5 } from "uuid";
 import { newId } from "#backbone/basics";

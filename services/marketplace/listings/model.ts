@@ -176,8 +176,8 @@ export function changeListing(
 
 /**
  * Hides a listing that AI moderation has flagged, until the provider rewrites it or a manager approves it.
- * @returns undefined if the listing is already hidden, has been edited since `revision`, or was approved in that
- * revision
+ * @returns undefined if the listing is already hidden, its title or description has been edited since `revision`, or it
+ * was approved in that revision
  */
 export function hideFlaggedListing(
   listing: ListingDoc,

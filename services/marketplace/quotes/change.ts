@@ -76,8 +76,8 @@ export async function closeCompetingQuotes(
 }
 
 /**
- * Reopens an accepted quote whose job was cancelled before it was paid. The quotes of other providers for the same
- * request are reopened too, so that the customer can choose again.
+ * Reopens an accepted quote whose job was cancelled before it was paid, and the competing quotes that its acceptance
+ * closed, so that the customer can choose again. A quote whose time has run out expires instead.
  */
 export async function undoAcceptance(
   tx: MarketTx,

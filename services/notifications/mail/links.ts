@@ -30,8 +30,8 @@ export interface Links {
   /** Returns the link that downloads an invoice's PDF from this server. */
   invoice(token: string): string;
   /**
-   * Returns the link to the app's page for a notification's subject, such as a ticket, or undefined if there is no such
-   * page.
+   * Returns the link to the app's page for a notification's subject, such as a ticket. Returns undefined if there is no
+   * subject, or if `PATH_BY_SUBJECT_TYPE` does not list its type.
    */
   subject(subject: NotificationSubject | null | undefined): string | undefined;
   /** The app's start page. An e-mail links to it if its subject has no page of its own. */
