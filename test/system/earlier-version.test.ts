@@ -4,7 +4,6 @@
  */
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { type Operation, parseOperations } from "../../proof/fuzz/operations.ts";
 import { createWorld } from "#harness/cluster";
 import { runOperatorCommand } from "#harness/operate";
 import {
@@ -17,6 +16,7 @@ import {
 import { ROOT } from "#harness/root";
 import { testServers } from "#harness/servers";
 import { waitFor } from "#harness/waits";
+import { type Operation, parseOperations } from "../../proof/fuzz/operations.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const BACKUPS = join(ROOT, "test/support/earlier-version");

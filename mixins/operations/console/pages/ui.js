@@ -107,7 +107,7 @@ export const badge = (status) =>
  * @template T
  * @param {T[]} rows
  * @param {[title: string, cell: (row: T) => Content, className?: string][]} columns
- * @param {string} [empty]
+ * @param {string} [emptyText]
  */
 export function table(rows, columns, emptyText = "Nothing.") {
   if (rows.length === 0) return html`<p class="empty">${emptyText}</p>`;

@@ -168,12 +168,10 @@ export const createWriteOff = implement(
         accountBook,
         // For a single invoice, write off only what is open now, so that the payments made for it stay allocated to it.
         invoiceDebts
-          ? debts
-              .filter(isSelected)
-              .map(({ target }) => ({
-                ...accountBook.getDebt(target.id),
-                laterAllocations: [],
-              }))
+          ? debts.filter(isSelected).map(({ target }) => ({
+              ...accountBook.getDebt(target.id),
+              laterAllocations: [],
+            }))
           : debts,
         { ...itemFields, amount },
         await findLowestDebt(tx, accountBook, itemFields),
