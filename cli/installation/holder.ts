@@ -17,9 +17,10 @@ export interface DataDirHolder {
 
 /**
  * Matches the command line of a process that may use the data directory. Besides `start`, the commands `admin`,
- * `backup` and `restore` count, because they may start their own MongoDB there.
+ * `backup`, `restore` and `team` count, because they may start their own MongoDB there.
  */
-const DATA_COMMAND_PATTERN = /(?:scripts|commands)\/(start|admin|backup|restore)\.[jt]s/;
+const DATA_COMMAND_PATTERN =
+  /(?:scripts|commands)\/(start|admin|backup|restore|team)\.[jt]s/;
 
 const PID_FILE = "supervisor.pid";
 /**
@@ -52,8 +53,8 @@ export function findHolder(
 }
 
 /**
- * Returns which of the commands `start`, `admin`, `backup` and `restore` the process runs, or undefined if it runs none
- * of them. Our own pid also gives undefined, because a restarted container may reuse the pid of the previous run.
+ * Returns the command that the process runs, such as `backup`, or undefined if it is none that uses a data directory.
+ * Our own pid also gives undefined, because a restarted container may reuse the pid of the previous run.
  */
 export function findCommand(pid: number): string | undefined {
   if (!(pid > 0) || pid === process.pid || !isAlive(pid)) return undefined;

@@ -53,6 +53,17 @@ describe("locking the data directory", () => {
     );
   });
 
+  itOnLinux("fails while a command that may start MongoDB uses the data", async () => {
+    for (const command of ["admin", "backup", "restore", "team"]) {
+      const dir = newDir();
+      const pid = await spawnIdleProcess(`cli/commands/${command}.ts`);
+      writeFileSync(join(dir, "supervisor.pid"), String(pid));
+      await expect(claimDataDir(dir)).rejects.toThrow(
+        `The command ${command} is working on the data`,
+      );
+    }
+  });
+
   itOnLinux(
     "succeeds if the recorded pid now belongs to another program or to this process",
     async () => {
