@@ -9,7 +9,7 @@ import type { ClientSession, Collection, Document } from "mongodb";
 import { warnOnce } from "../../util/process/warnings.ts";
 import { inChunks } from "../../util/time/chunks.ts";
 import { getField } from "../../util/values/get-field.ts";
-import { isId } from "../../util/values/ids.ts";
+import { UUID } from "../../util/values/ids.ts";
 import { toIdKey } from "./batch.ts";
 import {
   duplicateKeyMessages,
@@ -19,6 +19,8 @@ import {
 } from "./write.ts";
 
 const KEYS_PER_QUERY = 100;
+/** Matches each UUID or ObjectId in a text, such as the parent's id in the path `<id>/photos`. */
+const GENERATED_ID = new RegExp(`${UUID}|[0-9a-f]{24}`, "gi");
 
 export interface AttemptedWrite {
   readonly collection: Collection;
@@ -105,9 +107,10 @@ function listKeys(
       toIdKey(getField(getField(write, "document"), "_id")),
     ),
   );
-  const isInsertedId = (value: unknown): boolean =>
-    (isId(value) || getField(value, "_bsontype") === "ObjectId") &&
-    insertedIds.has(`${value}`);
+  const hasInsertedId = (value: unknown): boolean =>
+    toIdKey(value)
+      ?.match(GENERATED_ID)
+      ?.some((id) => insertedIds.has(id)) ?? false;
   const toConditions = (
     { write, hasGeneratedId }: AttemptedWrite,
     fields: Document,
@@ -116,8 +119,8 @@ function listKeys(
       (field === "_id" && hasGeneratedId ? [] : readValues(write, field))
         .filter(
           (value) =>
-            !isInsertedId(value) ||
-            readValues(rejectedWrite.write, field).some(isInsertedId),
+            !hasInsertedId(value) ||
+            readValues(rejectedWrite.write, field).some(hasInsertedId),
         )
         .map((value) => ({ [field]: { $eq: value } })),
     );

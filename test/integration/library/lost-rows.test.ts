@@ -274,15 +274,28 @@ it("a find-or-create commits after a concurrent insert of the same case-insensit
   );
 });
 
-it("a find-or-create of nested documents commits, although a child's unique key contains its parent's generated id", async () => {
-  await prepare({ parentId: 1, title: 1 });
-  await loseRace(async (source) => {
-    const { insertedId } = await rowsCollection(source).insertOne({
-      parentId: FIRST_ID,
-      title: "a",
+it.each([
+  ["as an ObjectId", (id) => id],
+  ["as a string", String],
+  ["in a path", (id) => `/folders/${id}/`],
+])(
+  "a find-or-create of nested documents commits, although a child's unique key contains its parent's generated id %s",
+  async (_, toKey) => {
+    await prepare({ parentId: 1, title: 1 });
+    await loseRace(async (source) => {
+      const { insertedId } = await rowsCollection(source).insertOne({
+        parentId: toKey(FIRST_ID),
+        title: "a",
+      });
+      await rowsCollection(source).insertOne({ parentId: toKey(insertedId), title: "b" });
     });
-    await rowsCollection(source).insertOne({ parentId: insertedId, title: "b" });
-  });
+  },
+);
+
+it("an import fails at a duplicate key if its ids are strings in the form of ObjectIds", async () => {
+  await prepare({ _id: 1 }, {}, [{ _id: `${FIRST_ID}` }]);
+  const rows = [SECOND_ID, FIRST_ID].map((id) => ({ _id: `${id}` }));
+  await expectNothingStored(insertAll(rows.values()));
 });
 
 it("a find-or-create with upserts commits after a concurrent insert of the same key", async () => {
