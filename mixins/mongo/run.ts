@@ -2,8 +2,10 @@
  * Represents one execution (run) of a transaction's callback. Several callbacks can share one attempt of a MongoDB
  * transaction. A run ends when its own callback returns, even if the other callbacks continue.
  */
+
 import type { ClientSession, Collection, Document } from "mongodb";
 import { TransactionEndedError } from "../util/errors/errors.ts";
+import { warnOnce } from "../util/process/warnings.ts";
 import { BatchEnded, type DocumentIds } from "./batching/batch.ts";
 import type { Write } from "./batching/write.ts";
 import { DeferralFailed, listWrittenIds } from "./batching/write-buffer.ts";
@@ -107,11 +109,18 @@ export class CallbackRun {
   lendSession(usesQueue = false): ClientSession {
     const { attempt } = this;
     this.assertOpen();
-    if (usesQueue && attempt.writes.hasDeferred) attempt.flush();
+    const bufferedDb = attempt.writes.stopDeferring();
+    if (bufferedDb && usesQueue) attempt.flush();
     attempt.isWriteOnly = false;
     attempt.batch?.writeAnything();
     attempt.preloaded = undefined;
-    if (!attempt.writes.stopDeferring()) throw attempt.abort(new DeferralFailed());
+    if (bufferedDb && !usesQueue) {
+      warnOnce(
+        "BACKBONE_FUNCTION_REPEATED",
+        `The function of a transaction on ${bufferedDb.databaseName} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
+      );
+      throw attempt.abort(new DeferralFailed());
+    }
     return guardSession(attempt, () => {
       this.#hasAborted = true;
     });

@@ -8,7 +8,6 @@
 import type { Collection, Db, Document } from "mongodb";
 import { affectsAllOperations, isDuplicateKey } from "../../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../../util/errors/origin.ts";
-import { warnOnce } from "../../util/process/warnings.ts";
 import { isPlainCollection } from "../catalog.ts";
 import { isTransientTransactionError } from "../commit.ts";
 import { isCopyable } from "../deep-copy.ts";
@@ -37,8 +36,8 @@ export class DeferralFailed extends Error {
 
 /**
  * The databases whose inserts are always sent immediately. A database is added when a transaction's callback uses
- * `tx.session` while an insert is buffered, which forces a retry of the callback. Without this set, that callback would
- * run twice on every call.
+ * `tx.session` or a moleculer-db adapter while an insert is buffered. Without this set, a callback that uses
+ * `tx.session` would run twice on every call, and one that uses an adapter would run twice after a duplicate key.
  */
 const immediateInsertDatabases = new WeakSet<Db>();
 
@@ -128,19 +127,15 @@ export class WriteBuffer {
   }
 
   /**
-   * Stops buffering awaited inserts. Call it before handing out `tx.session`, because commands on the raw session would
-   * overtake buffered inserts.
-   * @returns false if such inserts are already in the buffer, so that the transaction's callback must run again
+   * Stops buffering awaited inserts. Call it before handing out the session, because commands on the raw session would
+   * overtake buffered inserts. If such inserts are already in the buffer, later transactions on their database won't
+   * buffer inserts either.
+   * @returns the database of those inserts, or undefined if the buffer has none
    */
-  stopDeferring(): boolean {
+  stopDeferring(): Db | undefined {
     this.mayDefer = false;
-    if (!this.#deferredInsertDb) return true;
-    immediateInsertDatabases.add(this.#deferredInsertDb);
-    warnOnce(
-      "BACKBONE_FUNCTION_REPEATED",
-      `The function of a transaction on ${this.#deferredInsertDb.databaseName} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
-    );
-    return false;
+    if (this.#deferredInsertDb) disableDeferredInserts(this.#deferredInsertDb);
+    return this.#deferredInsertDb;
   }
 
   /** Empties the buffer, and returns a function that sends the removed writes. */

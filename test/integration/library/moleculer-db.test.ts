@@ -152,6 +152,22 @@ it.each([
   },
 );
 
+it("a later import from an iterator fails if its first row is a duplicate and it uses the adapter", async () => {
+  const { adapter, db, count } = await startProducts();
+  const importAll = (names) =>
+    adapter.service.transaction(null, async (tx) => {
+      for (const name of names) {
+        await tx.collection("log").insertOne({ _id: name });
+        await adapter.insert({ name });
+      }
+    });
+  await importAll(["Lamp"].values());
+  await expect(importAll(["Lamp", "Bulb"].values())).rejects.toMatchObject({
+    code: 11000,
+  });
+  expect([await db.collection("log").countDocuments(), await count()]).toEqual([1, 1]);
+});
+
 it("a cursor of the adapter sees the writes of its transaction", async () => {
   const { adapter } = await startProducts();
   const seen = await adapter.service.transaction(null, async () => {
