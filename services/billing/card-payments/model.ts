@@ -123,6 +123,11 @@ export interface PaymentDoc extends ResourceDoc {
    * recorded this decision only in `isAccountedFor`.
    */
   isKept?: true;
+  /**
+   * Set if billing lacks the earning for this payment's marketplace job, and an operator has said that the service
+   * provider was paid in another way. A refund that becomes due later is still sent.
+   */
+  isProviderPaidByHand?: true;
   /** The correlation id of the request that created the payment. Later events of the payment carry it too. */
   correlationId: string | null;
 }

@@ -27,11 +27,12 @@ type SubjectType = keyof typeof SERVICE_BY_SUBJECT_TYPE;
  * earning record for it. This happens if billing has not handled the event about the job's end.
  */
 export const lacksEarning = (
-  { amount, refundedAmount }: PaymentDoc,
+  { amount, refundedAmount, isProviderPaidByHand }: PaymentDoc,
   { hasJobEnded = false }: PaymentUse,
   earning: EarningDoc | null | undefined,
 ): boolean =>
   hasJobEnded &&
+  !isProviderPaidByHand &&
   refundedAmount < amount &&
   (!earning || earning.status === "held" || earning.status === "stopped");
 

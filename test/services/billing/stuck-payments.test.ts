@@ -289,3 +289,20 @@ it("an operator can resolve a payment that is stuck because the marketplace job'
   });
   expect(await findStuckReason(id)).toBeUndefined();
 });
+
+it("a refund is still due if a job is cancelled after an operator has settled its missing earning", async () => {
+  const use = { bought: "yes", jobId: newId(), hasJobEnded: true, isFinal: false };
+  billing.answers["marketplace.listPaymentUses"] = ({ payments: asked }) => ({
+    uses: asked.map(({ paymentId }) => ({ paymentId, ...use })),
+  });
+  const id = await storePayments({}, { subject: { type: "quote", id: newId() } });
+  const resolve = (outcome) =>
+    asOperator("billing.resolvePayment", { id, outcome, reason: "By hand." });
+  await resolve("kept");
+  expect(await findStuckReason(id)).toBeUndefined();
+  Object.assign(use, { refundAmount: 1_200, isFinal: true });
+  expect(await findStuckReason(id)).toBe(
+    "The job was cancelled, and €12.00 has not been refunded.",
+  );
+  expect(await resolve("refunded")).toMatchObject({ refundedAmount: 1_200 });
+});

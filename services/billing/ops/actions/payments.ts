@@ -128,10 +128,12 @@ export const resolvePayment = implement(
       else
         await payments(tx).updateOne(
           { _id: id },
-          {
-            $set: { isAccountedFor: true, isKept: true },
-            $unset: { unhonoured: "", promised: "" },
-          },
+          isRefundMissing
+            ? {
+                $set: { isAccountedFor: true, isKept: true },
+                $unset: { unhonoured: "", promised: "" },
+              }
+            : { $set: { isProviderPaidByHand: true }, $unset: { unhonoured: "" } },
         );
       publishIntervention(tx, payment, {
         step: "payment_looked_at",
