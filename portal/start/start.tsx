@@ -107,6 +107,9 @@ function IncidentBanner({
 const hasUpcomingVisit = ({ visitAt }: Start["tickets"][number]): boolean =>
   Date.parse(visitAt ?? "") > Date.now() - 4 * 3_600_000;
 
+const byVisitTime = (a: Start["tickets"][number], b: Start["tickets"][number]): number =>
+  Date.parse(a.visitAt ?? "") - Date.parse(b.visitAt ?? "");
+
 function Summary({ start }: { start: Start }): VNode {
   const { building, isManager, isProvider, isResident, isStaff } = usePerson();
   const { hasWork, Work, Assigned } = useWorkLists();
@@ -124,7 +127,10 @@ function Summary({ start }: { start: Start }): VNode {
       <Homes start={start} />
       <div class={isStaff ? "two-columns" : ""}>
         <div>
-          <Tickets title={t.visits} tickets={ownTickets.filter(hasUpcomingVisit)} />
+          <Tickets
+            title={t.visits}
+            tickets={ownTickets.filter(hasUpcomingVisit).sort(byVisitTime)}
+          />
           {isStaff && !isManager && Assigned && <Assigned />}
           {Work && <Work start={start} />}
           {isManager && Assigned && <Assigned />}

@@ -139,8 +139,18 @@ function FalseAlarmButton({ ticket }: { ticket: Ticket }): VNode {
 /** The buttons for the steps that the staff need less often: handing over to a provider, deferring and cancelling. */
 export function OtherActions({ ticket }: { ticket: Ticket }): VNode {
   const { me } = usePerson();
-  const { id, status, jobId } = ticket;
+  const { id, status, jobId, visitAt } = ticket;
   const isResolved = status === "resolved";
+  const hasComingVisit = Date.parse(visitAt ?? "") > Date.now();
+  async function defer({ text, optional, has }: FormValues): Promise<void> {
+    await transitionTicket(ticket, {
+      to: "deferred",
+      deferUntil: new Date(`${text("until")}T08:00`).toISOString(),
+      reason: optional("reason"),
+    });
+    if (has("removes"))
+      await api.patch("/tickets/{id}", { path: { id }, body: { visitAt: null } });
+  }
   return (
     <>
       {installed.marketplace &&
@@ -158,13 +168,7 @@ export function OtherActions({ ticket }: { ticket: Ticket }): VNode {
           title={t.defer}
           draft={`ticket/${id}/deferred`}
           explain={explain}
-          onSubmit={({ text, optional }) =>
-            transitionTicket(ticket, {
-              to: "deferred",
-              deferUntil: new Date(`${text("until")}T08:00`).toISOString(),
-              reason: optional("reason"),
-            })
-          }
+          onSubmit={defer}
         >
           <Field name="until" label={t.until} type="date" max="9999-12-31" />
           <TextArea
@@ -175,6 +179,7 @@ export function OtherActions({ ticket }: { ticket: Ticket }): VNode {
             maxLength={MAX_REASON_LENGTH}
             optional
           />
+          {hasComingVisit && <CheckField name="removes" label={t.removeVisit} initial />}
         </DialogButton>
       )}
       {!isResolved && (

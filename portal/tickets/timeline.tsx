@@ -126,11 +126,9 @@ function TimelineEntry({
   if (entry.isEvent)
     return (
       <p class="timeline-event">
-        <strong>{changeSummary}</strong> {body}{" "}
-        <span class="text-nowrap">
-          · {authorName && `${t.by({ name: authorName })}, `}
-          {formatTime(at, zone)}
-        </span>
+        <strong>{changeSummary}</strong> {body} ·{" "}
+        {authorName && `${t.by({ name: authorName })}, `}
+        <span class="text-nowrap">{formatTime(at, zone)}</span>
       </p>
     );
   const duplicate = ticket.duplicates?.find(({ id }) => id === entry.ticketId);

@@ -71,6 +71,43 @@ describeInChromium("a ticket's conversation", () => {
     await look(caretaker, "conversation-staff");
   });
 
+  it("deferring a ticket cancels its visit, unless the staff choose to keep it", async () => {
+    const visitAt = "2100-03-02T09:00:00.000Z";
+    for (const keepsVisit of [false, true]) {
+      const path = await report("The handle is loose");
+      await rest.ok(200, rest.as(manager).patch(path, { visitAt }));
+      const page = await logIn(manager, `/app${path}`, { viewport: DESK });
+      await button(page, "Defer").click();
+      if (keepsVisit) await page.getByLabel("Cancel the visit").uncheck();
+      await submitDialog(page, { Until: `${new Date().getFullYear() + 1}-01-01` });
+      await waitForLogEntry(page, keepsVisit ? "until" : "Visit cancelled");
+      expect(await read(path)).toMatchObject({
+        status: "deferred",
+        visitAt: keepsVisit ? visitAt : null,
+      });
+      await rest.ok(200, rest.as(manager).patch(path, { visitAt: null }));
+    }
+  });
+
+  it("the start page lists the earliest visit first, and a long name fits on a phone", async () => {
+    const longName = "Hausmeisterservice Schmidt-Wolfenbüttel und Söhne, Abteilung Nord";
+    const caretaker = await newStaff(rest, admin, "Long", buildingId);
+    await rest.ok(200, rest.as(caretaker).patch("/users/me", { displayName: longName }));
+    await rest.settled();
+    const paths = [await report("The early visit"), await report("The late visit")];
+    const setVisit = (path: string, visitAt: string | null) =>
+      rest.ok(200, rest.as(caretaker).patch(path, { visitAt }));
+    await setVisit(paths[0], "2100-01-05T09:00:00Z");
+    await setVisit(paths[1], "2100-01-08T09:00:00Z");
+    const page = await logIn(ann);
+    await sees(page, "The late visit");
+    expect(await page.locator("main").textContent()).toMatch(/early visit.*late visit/);
+    await page.getByText("The early visit").click();
+    await waitForLogEntry(page, longName);
+    await look(page, "conversation-long-name");
+    for (const path of paths) await setVisit(path, null);
+  });
+
   it('the staff\'s ticket list shows "Resident has replied" until staff answer with a public comment', async () => {
     const path = await report("The bell is silent");
     const desk = await logIn(manager, "/app/", { viewport: DESK });
