@@ -38,7 +38,7 @@ export function Progress({ ticket, zone, isStaff }: Props): VNode {
         <Stages ticket={ticket} />
       )}
       {isActive && assigneeName && (
-        <div class="d-flex align-items-center gap-2">
+        <div class="d-flex align-items-center gap-2 text-break">
           <Avatar name={assigneeName} userId={assigneeId} isSmall />{" "}
           {t.takesCare({ name: assigneeName })}
         </div>

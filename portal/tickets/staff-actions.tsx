@@ -141,7 +141,8 @@ export function OtherActions({ ticket }: { ticket: Ticket }): VNode {
   const { me } = usePerson();
   const { id, status, jobId, visitAt } = ticket;
   const isResolved = status === "resolved";
-  const hasComingVisit = Date.parse(visitAt ?? "") > Date.now();
+  // A duplicate can't keep its visit, because deferring separates it from the main ticket to which the visit belongs.
+  const hasOwnVisit = !ticket.mergedInto && Date.parse(visitAt ?? "") > Date.now();
   async function defer({ text, optional, has }: FormValues): Promise<void> {
     await transitionTicket(ticket, {
       to: "deferred",
@@ -179,7 +180,7 @@ export function OtherActions({ ticket }: { ticket: Ticket }): VNode {
             maxLength={MAX_REASON_LENGTH}
             optional
           />
-          {hasComingVisit && <CheckField name="removes" label={t.removeVisit} initial />}
+          {hasOwnVisit && <CheckField name="removes" label={t.removeVisit} initial />}
         </DialogButton>
       )}
       {!isResolved && (

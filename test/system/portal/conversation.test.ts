@@ -90,13 +90,17 @@ describeInChromium("a ticket's conversation", () => {
   });
 
   it("the start page lists the earliest visit first, and a long name fits on a phone", async () => {
-    const longName = "Hausmeisterservice Schmidt-Wolfenbüttel und Söhne, Abteilung Nord";
+    const longName = "Gebäudereinigungsundhausmeisterdienstleistungsgesellschaft Nord";
     const caretaker = await newStaff(rest, admin, "Long", buildingId);
     await rest.ok(200, rest.as(caretaker).patch("/users/me", { displayName: longName }));
     await rest.settled();
     const paths = [await report("The early visit"), await report("The late visit")];
     const setVisit = (path: string, visitAt: string | null) =>
       rest.ok(200, rest.as(caretaker).patch(path, { visitAt }));
+    await rest.ok(
+      200,
+      rest.as(manager).post(`${paths[0]}/assign`, { assigneeId: caretaker.id }),
+    );
     await setVisit(paths[0], "2100-01-05T09:00:00Z");
     await setVisit(paths[1], "2100-01-08T09:00:00Z");
     const page = await logIn(ann);
