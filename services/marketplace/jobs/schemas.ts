@@ -139,8 +139,7 @@ export const ReceiptSchema = Type.Object({
 export const CancellationSchema = Type.Object({
   refundPercent: Type.Integer(),
   refundAmount: Type.Integer({
-    description:
-      "The amount that would be refunded, in minor units. It is 0 if nothing was paid.",
+    description: "The refund in minor units. It is 0 if nothing was paid.",
   }),
   currency: Type.String(),
   until: nullable(described(Time, "The refund decreases after this time.")),

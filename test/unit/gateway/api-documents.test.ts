@@ -142,6 +142,14 @@ describe("the OpenAPI document", () => {
     expect(unnamedResponses.map(({ route }) => route.action)).toEqual([]);
   });
 
+  it("the cancellation previews of a booking and of a job use the same named schema", () => {
+    const schemas = operations
+      .filter(({ route }) => route.path.endsWith("/cancellation-preview"))
+      .map(({ operation }) => getJsonContent(operation.responses[200]).schema);
+    const reference = { $ref: "#/components/schemas/CancellationPreview" };
+    expect(schemas).toEqual([reference, reference]);
+  });
+
   it("every reference to a named schema resolves, including those in lists", () => {
     const [list] = operations.filter(({ route }) => route.action === "tickets.list");
     expect(
