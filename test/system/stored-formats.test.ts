@@ -233,6 +233,7 @@ describe.each(recordedFormats())(
       // Marks all these payments as stuck first. Only a check that really runs and gets its responses removes the mark.
       await payments.updateMany(paid, {
         $set: { unhonoured: { since: new Date(0), reason: "" } },
+        $unset: { isAccountedFor: "" },
       });
       await product.checkPayments();
       expect(await payments.find({ unhonoured: { $exists: true } }).toArray()).toEqual(

@@ -40,7 +40,7 @@ export const report = (house: House, title: string): Promise<Body> =>
     description: "Größe, 大きさ and a 🙂.",
   });
 
-async function book(house: House, name: string, price: number): Promise<Body> {
+export async function book(house: House, name: string, price: number): Promise<Body> {
   const { manager, resident } = house.people;
   const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
   const rules = { name, kind: "room", unit: "hour", openingHours, price };

@@ -31,6 +31,7 @@ import { declareEmergencies } from "./emergencies.ts";
 import { addIdentities } from "./identities.ts";
 import { leaveQuestionsOpen } from "./open-questions.ts";
 import { bookSauna, divideBankEntry, pauseConsumers } from "./pauses.ts";
+import { makePromises } from "./promises.ts";
 import { putMessages, readTopology, takeMessages, withChannel } from "./queues.ts";
 import {
   API_KEY,
@@ -93,6 +94,7 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
     if (format >= 6) await addIdentities(house, office);
     if (format >= 8) await declareEmergencies(house);
     if (format >= 9) await leaveQuestionsOpen(house, office);
+    if (format >= 10) await makePromises(house, office);
     if (format >= 7) {
       await divideBankEntry(office);
       await leaveSauna();
