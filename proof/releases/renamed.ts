@@ -21,6 +21,9 @@ export const RENAMED: Record<string, Record<string, string>> = {
   "cli/system/processes.ts": {
     pidOf: "requirePid",
   },
+  "cli/terminal/say.ts": {
+    seconds: "formatElapsed",
+  },
   "mixins/amqp/held-messages.ts": {
     heldMessages: "createHeldMessageCounter",
   },
@@ -184,9 +187,15 @@ export const RENAMED: Record<string, Record<string, string>> = {
   "services/booking/resources/resource.ts": {
     newBookable: "newResource",
   },
+  "services/gateway/reference/openapi.ts": {
+    openApi: "buildOpenApiDocument",
+  },
   "services/gateway/routes.ts": {
     honoursIfMatch: "supportsIfMatch",
     routesOf: "buildRoutes",
+  },
+  "services/gateway/settings.ts": {
+    FILE_REQUEST_MS: "FILE_REQUEST_TIMEOUT_MS",
   },
   "services/iam/invitations/staff-invitations.ts": {
     STAFF_INVITATION_LIFE_MS: "STAFF_INVITATION_TTL_MS",
