@@ -160,7 +160,9 @@ it("an event whose version conversion throws is rejected as CONTRACT_VIOLATED", 
   ]);
   expect(registry.event("a.made").read("v1", {})).toMatchObject({
     code: "CONTRACT_VIOLATED",
-    message: expect.stringMatching(/can't be converted: TypeError at test.*value-validation/),
+    message: expect.stringMatching(
+      /can't be converted: TypeError at test.*value-validation/,
+    ),
   });
 });
 
