@@ -115,9 +115,6 @@ export function guardCollection<T extends Document>(
       run.noteWrite(namespace, () =>
         listAffectedIds(collection as never, name, args, true),
       );
-      if (name.startsWith("insert"))
-        for (const document of [args[0]].flat() as Document[])
-          run.recordAttemptedWrite(collection as never, { name: "insertOne", document });
       run.attempt.preloaded?.forget(
         namespace,
         listAffectedIds(collection as never, name, args),

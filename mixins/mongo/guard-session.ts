@@ -44,7 +44,6 @@ export function guardSession(
       if (isShared || isRehearsal || mustRepeat || onlyDeliversError)
         throw attempt.abort(new RunRepeated());
       await attempt.send();
-      await attempt.checkForLostRows();
     }
     await sessionPrototype.commitTransaction.call(session, options);
   };

@@ -147,21 +147,6 @@ export class CallbackRun {
     if (write.name === "insertOne")
       inserted?.add(collection, write.document._id, hasGeneratedId);
     writes.add(collection, write);
-    this.recordAttemptedWrite(collection, write, hasGeneratedId);
-  }
-
-  /**
-   * Remembers a write, so that `rejectLostRows` can check a retry against it. Call it before the driver adds an `_id`
-   * to the document.
-   */
-  recordAttemptedWrite(
-    collection: Collection,
-    write: Write,
-    hasGeneratedId = false,
-  ): void {
-    hasGeneratedId ||= write.name === "insertOne" && write.document?._id == null;
-    const { mode, attemptedWrites } = this.attempt;
-    if (mode.mayDefer) attemptedWrites.push({ collection, write, hasGeneratedId });
   }
 
   /**

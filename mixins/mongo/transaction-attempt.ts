@@ -4,11 +4,6 @@
  */
 import type { ClientSession, MongoClient } from "mongodb";
 import type { Batch } from "./batching/batch.ts";
-import {
-  type AttemptedWrite,
-  type DuplicateKeyFailure,
-  rejectLostRows,
-} from "./batching/lost-rows.ts";
 import type { PreloadCache } from "./batching/preloaded.ts";
 import { sendWrites } from "./batching/send-writes.ts";
 import {
@@ -43,10 +38,10 @@ export interface AttemptMode {
    */
   readonly failedBefore?: DeferralFailed | undefined;
   /**
-   * Set if a buffered insert has caused a duplicate key in an earlier attempt of the transaction. The current attempt
-   * may then commit only if all rows that the earlier attempt tried to write exist afterwards.
+   * The duplicate-key error that a buffered insert has caused in an earlier attempt of the transaction. If the current
+   * attempt commits, a warning is printed.
    */
-  readonly duplicate?: DuplicateKeyFailure | undefined;
+  readonly duplicate?: Error | undefined;
 }
 
 export class TransactionAttempt {
@@ -60,11 +55,6 @@ export class TransactionAttempt {
    * documents.
    */
   readonly rollbackHooks: (() => void)[] = [];
-  /**
-   * The inserts and buffered writes of this attempt. If it fails with a duplicate key, they are used to check that the
-   * retry loses no rows. The list stays empty if inserts are not buffered (`mode.mayDefer`).
-   */
-  readonly attemptedWrites: AttemptedWrite[] = [];
   state: "open" | "aborted" | "committing" = "open";
   /** Whether nothing has been read from or sent to MongoDB yet, so that the attempt consists only of buffered writes. */
   isWriteOnly = true;
@@ -133,18 +123,6 @@ export class TransactionAttempt {
     this.flush();
     await this.queue.idle;
     this.queue.throwFailure();
-  }
-
-  /**
-   * Checks that a retry after a duplicate key has lost no rows. Call it before the commit.
-   * @throws the earlier attempt's duplicate-key error if rows of that attempt are missing
-   */
-  async checkForLostRows(): Promise<void> {
-    if (!this.mode.duplicate || !this.session.inTransaction()) return;
-    await rejectLostRows(this.mode.duplicate, () => {
-      this.isWriteOnly = false;
-      return this.send().then(() => this.session);
-    });
   }
 
   /**

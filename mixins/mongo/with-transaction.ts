@@ -11,7 +11,11 @@ import { isWriteConflict } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { type CrashPoint, crashPoint } from "../util/process/crash-point.ts";
 import { abortable } from "../util/time/abortable.ts";
-import { DeferralFailed, type SendWrites } from "./batching/write-buffer.ts";
+import {
+  DeferralFailed,
+  type SendWrites,
+  warnOfRetryAfterDuplicate,
+} from "./batching/write-buffer.ts";
 import { TRANSACTION_OPTIONS } from "./client.ts";
 import { commit, isTransientTransactionError } from "./commit.ts";
 import { RolledBack } from "./guard-session.ts";
@@ -155,11 +159,7 @@ function planImmediateRetry(
   if (attempt.mustRepeat) return nextMode;
   if (!(attemptError instanceof DeferralFailed && mode.mayDefer)) return undefined;
   if ("cause" in attemptError) return { ...nextMode, failedBefore: attemptError };
-  const error = attemptError.duplicate;
-  return {
-    ...nextMode,
-    duplicate: error && { error, attemptedWrites: attempt.attemptedWrites },
-  };
+  return { ...nextMode, duplicate: attemptError.duplicate };
 }
 
 /**
@@ -236,7 +236,6 @@ async function runAttempt<R>(
       },
     );
     const result = await abortable(run.end(await abortable(workResult, signal)), signal);
-    if (attempt.mode.duplicate) await abortable(attempt.checkForLostRows(), signal);
     const commitWriteOnly = writeOnlyCommits && attempt.handOver(writeOnlyCommits);
     await abortable(attempt.send(), signal);
     if (beforeCommit && !commitWriteOnly) crashPoint(beforeCommit);
@@ -246,6 +245,7 @@ async function runAttempt<R>(
     // `withTransaction` allows too. No commit is sent in that case.
     else if (session.inTransaction()) await commit(session, signal);
     await session.endSession();
+    if (attempt.mode.duplicate) warnOfRetryAfterDuplicate(attempt.mode.duplicate);
     return result;
   } catch (attemptError) {
     const error = attempt.abort(attemptError);

@@ -75,7 +75,7 @@ await Post.init();
 after(() => broker.stop());
 beforeEach(() => Post.deleteMany().exec());
 
-const transact = (work) => blog.transaction(null, work);
+const transact = (work, options) => blog.transaction(null, work, options);
 const assertTitles = async (...titles) =>
   assert.deepEqual((await Post.distinct("title")).sort(), titles);
 const listEvents = async (eventType) =>
@@ -142,7 +142,7 @@ test("an import from an iterator keeps its rows if the adapter writes after an i
   assert.deepEqual(await imported.distinct("title"), ["a", "b"]);
 });
 
-test("an import from an iterator fails at a duplicate key, whether a model or tx inserts it", async () => {
+test("an import from an iterator with retry: false fails at a duplicate key, whether a model or tx inserts it", async () => {
   await Post.create({ title: "taken" });
   const byModel = (_, title) => Post.create({ title });
   const byTx = (tx, title) => tx.collection("posts").insertOne({ title });
@@ -152,9 +152,12 @@ test("an import from an iterator fails at a duplicate key, whether a model or tx
     [byTx, byModel],
   ]) {
     const steps = [(tx) => first(tx, "a"), (tx) => last(tx, "taken")].values();
-    const importing = transact(async (tx) => {
-      for (const step of steps) await step(tx);
-    });
+    const importing = transact(
+      async (tx) => {
+        for (const step of steps) await step(tx);
+      },
+      { retry: false },
+    );
     await assert.rejects(importing, { code: 11000 });
     await assertTitles("taken");
   }

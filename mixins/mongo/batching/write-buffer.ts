@@ -8,6 +8,7 @@
 import type { Collection, Db, Document } from "mongodb";
 import { affectsAllOperations, isDuplicateKey } from "../../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../../util/errors/origin.ts";
+import { warnOnce } from "../../util/process/warnings.ts";
 import { isPlainCollection } from "../catalog.ts";
 import { isTransientTransactionError } from "../commit.ts";
 import { isCopyable } from "../deep-copy.ts";
@@ -24,14 +25,25 @@ const MAX_DEFERRED_DOCUMENTS = 100;
  * the callback catch the error at the right `await`.
  */
 export class DeferralFailed extends Error {
-  /**
-   * The duplicate-key error, if that is why a buffered insert has failed. The retry may then commit, provided that it
-   * loses none of the rows that the first attempt tried to write.
-   */
+  /** The duplicate-key error, if that is why a buffered insert has failed. The retry may then commit. */
   duplicate?: Error;
   constructor(options?: { cause: unknown }) {
     super("This run is given up, and repeated with immediate inserts.", options);
   }
+}
+
+/**
+ * Warns that a transaction has succeeded in its retry after a duplicate key. If its callback reads from an iterator,
+ * the retry has lacked the rows that the first attempt consumed. This is not an error, because a correct find-or-create
+ * that has lost a race also writes fewer rows in its retry.
+ */
+export function warnOfRetryAfterDuplicate({ message }: Error): void {
+  // Only the collection's name is taken from the message, because the duplicate key itself may be personal data.
+  const namespace = / collection: (.+?) index: /.exec(message)?.[1] ?? "a collection";
+  warnOnce(
+    "BACKBONE_FUNCTION_REPEATED",
+    `After a duplicate key in ${namespace}, the function of a transaction has run again and succeeded; remedy: if it reads from an iterator or a stream, pass { retry: false } to this.transaction.`,
+  );
 }
 
 /**

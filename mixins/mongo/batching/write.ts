@@ -31,19 +31,6 @@ export type Write =
   | { name: "deleteOne" | "deleteMany"; filter: Document };
 
 /**
- * Returns the document or filter of a write, which serves as its identity. The write object itself is copied when it is
- * sent, but its document or filter stays the same object.
- */
-export const getWriteIdentity = (write: Write): Document =>
-  write.name === "insertOne" ? write.document : write.filter;
-
-/**
- * For each write that MongoDB has rejected with a duplicate key, the error's message. The map's key is
- * `getWriteIdentity(write)`.
- */
-export const duplicateKeyMessages = new WeakMap<Document, string>();
-
-/**
  * Throws the error of a bulk command. If the rejected write is an awaited insert, the error gets the form that the
  * driver would have used if that insert had been sent alone.
  * @param write the write that MongoDB has rejected, if it is known
@@ -54,8 +41,6 @@ export async function throwAsSingleWriteError(
   write?: Write,
 ): Promise<never> {
   await addKeyPattern(error, collection);
-  if (write && isDuplicateKey(error))
-    duplicateKeyMessages.set(getWriteIdentity(write), error.message);
   const isDeferred = write?.name === "insertOne" && write.method;
   // Write conflicts and outages are rethrown unchanged, so that they keep their class and their error labels.
   if (!isDeferred || !(error instanceof MongoServerError) || error.errorLabels.length > 0)
@@ -78,11 +63,9 @@ export async function throwAsSingleWriteError(
  */
 async function addKeyPattern(error: unknown, collection?: Collection): Promise<void> {
   if (!isDuplicateKey(error) || error.keyPattern || !collection) return;
-  error.keyPattern = error.message.includes(" index: _id_ ")
-    ? { _id: 1 }
-    : (await findViolatedIndex(error, collection).catch(() => undefined))?.key;
+  const isViolated = (name = ""): boolean => error.message.includes(` index: ${name} `);
+  const indexes = isViolated("_id_")
+    ? [{ name: "_id_", key: { _id: 1 } }]
+    : await collection.indexes().catch(() => []);
+  error.keyPattern = indexes.find(({ name }) => isViolated(name))?.key;
 }
-
-/** Returns the index whose name appears in the message of a duplicate-key error. */
-export const findViolatedIndex = async ({ message }: Error, collection: Collection) =>
-  (await collection.indexes()).find(({ name }) => message.includes(` index: ${name} `));
