@@ -306,3 +306,35 @@ it("a refund is still due if a job is cancelled after an operator has settled it
   );
   expect(await resolve("refunded")).toMatchObject({ refundedAmount: 1_200 });
 });
+
+// Only a key that begins with `booking/` gives `refund.issued` the field `isPromised`, which prevents a second e-mail.
+it.each([
+  ["a rejected booking", {}, "booking/"],
+  ["a late payment", { isLate: true }, "refused/"],
+])(
+  "refunds %s in full and only once, with the same key as release 1.6.0",
+  async (_, fields, prefix) => {
+    const paymentId = await storePayments();
+    const { subject, buildingId, payerId } = await payments(billing.db).findOne({
+      _id: paymentId,
+    });
+    const payload = {
+      bookingId: subject.id,
+      buildingId,
+      userId: payerId,
+      resourceId: newId(),
+      resourceName: "Sauna",
+      paymentId,
+      amount: 1_200,
+      currency: "EUR",
+      reason: "It is being repaired.",
+      version: 3,
+      ...fields,
+    };
+    await billing.deliver("booking.refund_due", payload);
+    await billing.deliver("booking.refund_due", payload);
+    expect(await refunds(billing.db).find({ paymentId }).toArray()).toMatchObject([
+      { amount: 1_200, key: expect.stringMatching(`^${prefix}.*${paymentId}$`) },
+    ]);
+  },
+);
