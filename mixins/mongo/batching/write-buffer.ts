@@ -39,7 +39,7 @@ export class DeferralFailed extends Error {
  */
 export function warnOfRetryAfterDuplicate({ message }: Error): void {
   // Only the collection's name is taken from the message, because the duplicate key itself may be personal data.
-  const namespace = / collection: (.+?) index: /.exec(message)?.[1] ?? "a collection";
+  const namespace = / collection: (\S+)/.exec(message)?.[1] ?? "a collection";
   warnOnce(
     "BACKBONE_FUNCTION_REPEATED",
     `After a duplicate key in ${namespace}, the function of a transaction has run again and succeeded; remedy: if it reads from an iterator or a stream, pass { retry: false } to this.transaction.`,
