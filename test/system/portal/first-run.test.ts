@@ -107,6 +107,8 @@ async function repair(resident: Page, office: Page): Promise<void> {
   await office.locator("aside a[href$='/desk']").click();
   await row(office, "Staircase").getByRole("link", { name: "The light is out" }).click();
   await button(office, "Start work").click();
+  // A change of status closes the ticket's open dialog, so the test waits for the change first.
+  await button(office, "Start work").waitFor({ state: "detached" });
   await inDialog(office, "Mark as resolved", { "What was done": "A new bulb." });
   await button(resident, "Yes, it is fixed").click();
   await sees(resident, "Closed");
