@@ -43,6 +43,12 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "It counts the tickets of all buildings.",
   },
   {
+    asked: /^\/tickets(\/totals)?\?awaitsReply=true /,
+    reads: "tickets.tickets",
+    growsWith: ["buildings"],
+    why: "Few tickets await a reply, so all buildings share one index for them.",
+  },
+  {
     asked: /^\/tickets as admin$/,
     reads: "tickets.names",
     growsWith: ["buildings"],
@@ -77,6 +83,12 @@ const EXCEPTIONS: readonly Exception[] = [
     reads: "",
     growsWith: ["buildings", "years"],
     why: "These are totals of the whole installation.",
+  },
+  {
+    asked: /^\/ops\/counts\?eventType /,
+    reads: "analytics.daily_counts",
+    growsWith: ["buildings"],
+    why: "It goes through the daily counts of all buildings until it has a page of one event type.",
   },
   {
     asked: /^\/ops\/flow /,
