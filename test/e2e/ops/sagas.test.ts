@@ -4,7 +4,7 @@ import { newId } from "#backbone/basics";
 import { createTestClock } from "#harness/clock";
 import { createCourtFixture } from "#harness/court";
 import { buildWorkSlot, Market } from "#harness/market";
-import { startProductWithPayments } from "#harness/paying";
+import { CARD, startProductWithPayments } from "#harness/paying";
 import { type ApiResponse, type Body, createProductWorld } from "#harness/product";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -123,6 +123,27 @@ describe("stuck sagas", () => {
     const [{ id }] = (await admin().get("/ops/dead-letters")).body.items;
     await admin().post(`/ops/dead-letters/${id}/replay`, {});
     await house.becomes(path, "confirmed");
+  });
+
+  it("resuming a cancelled booking's saga sends its failed refund again, although the saga is not listed as stuck", async () => {
+    const booking = await house.book(ann, await house.newCourt(), 100);
+    const paymentId = await till.payFor(ann, booking.id, CARD.keepsRefunds);
+    await house.becomes(`/bookings/${booking.id}`, "confirmed");
+    await rest.ok(200, rest.as(ann).post(`/bookings/${booking.id}/cancel`));
+    const waitForRefund = (status: string) =>
+      house.until(
+        `/payments/${paymentId}/refunds`,
+        ({ items }) => items[0]?.status === status,
+        `to be ${status}`,
+      );
+    await waitForRefund("failed");
+    till.sandbox.book.all.find(({ reference }) => reference === paymentId).keepsRefunds =
+      false;
+    await wait(80 * MINUTE);
+    const { items } = (await rest.as(house.admin).get("/ops/sagas?limit=100")).body;
+    expect(items.map(({ id }: Body) => id)).not.toContain(booking.id);
+    await rest.ok(200, intervene(booking.id, "resume"));
+    await waitForRefund("succeeded");
   });
 
   it("compensating a stuck job cancels the job and its payment, and withdraws the quote", async () => {

@@ -1,4 +1,4 @@
-/** Tests a paid booking in a browser: the payment provider's page, and the booking's saga in the console. */
+/** Tests a paid booking in a browser: the payment provider's page, and its refund and saga in the console. */
 import { expect, it } from "@jest/globals";
 import { CARD } from "#harness/paying";
 import { ADMIN } from "#harness/product";
@@ -8,7 +8,7 @@ import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { setUpPaidBooking } from "../../support/fixtures/paid-booking.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const { till, rest, house, ann, wait } = await setUpPaidBooking();
+const { world, till, rest, house, ann, wait } = await setUpPaidBooking();
 const newPage = await setUp(openChromium);
 
 const MINUTE = 60_000;
@@ -27,8 +27,17 @@ describeInChromium("a paid booking", () => {
   });
 });
 
-describeInChromium("a stuck saga", () => {
-  it("the console shows a saga with a failed refund, and resuming the saga retries the refund", async () => {
+async function openConsole(route: string) {
+  const page = await newPage({ viewport: { width: 1280, height: 800 } });
+  await page.goto(`${rest.url}/console#${route}`);
+  await page.getByLabel("E-mail").fill(ADMIN.email);
+  await page.getByLabel("Password").fill(ADMIN.password);
+  await page.getByRole("button", { name: "Log in" }).click();
+  return page;
+}
+
+describeInChromium("the console", () => {
+  it("an operator sees a failed refund on the page about money, and sends it again", async () => {
     const booking = await house.book(ann, await house.newCourt(), 60);
     const paymentId = await till.payFor(ann, booking.id, CARD.keepsRefunds);
     await house.becomes(`/bookings/${booking.id}`, "confirmed");
@@ -42,15 +51,29 @@ describeInChromium("a stuck saga", () => {
       ({ reference }) => reference === paymentId,
     );
     if (providerPayment) providerPayment.keepsRefunds = false;
-    await wait(80 * MINUTE);
 
-    const page = await newPage({ viewport: { width: 1280, height: 800 } });
-    await page.goto(`${rest.url}/console#/sagas`);
-    await page.getByLabel("E-mail").fill(ADMIN.email);
-    await page.getByLabel("Password").fill(ADMIN.password);
-    await page.getByRole("button", { name: "Log in" }).click();
+    const page = await openConsole("/billing");
+    page.once("dialog", (dialog) => dialog.accept("The bank takes it now."));
+    await page.getByRole("button", { name: "Send again" }).click();
+    await waitFor(async () => (await refunds())[0]?.status === "succeeded", {
+      message: "the refund to arrive",
+    });
+  });
+
+  it("an operator resumes the saga of an unpaid booking whose timers were lost, and the booking expires", async () => {
+    const booking = await house.book(ann, await house.newCourt(), 80);
+    const { id: paymentId } = await till.paymentOf(ann, booking.id);
+    await rest.settled();
+    for (const service of ["booking", "billing"])
+      await world.client
+        .db(`${world.env.DB_PREFIX}_${service}`)
+        .collection("jobs")
+        .deleteMany({ _id: new RegExp(`/(${booking.id}|${paymentId})$`) });
+    await wait(40 * MINUTE);
+
+    const page = await openConsole("/sagas");
     await page.getByRole("link", { name: booking.id.slice(-8) }).click();
-    await page.getByText("Waiting for the refund").waitFor();
+    await page.getByText("Waiting for the payment").waitFor();
     if (process.env.SHOTS) {
       await page.screenshot({
         path: `${process.env.SHOTS}/saga-1280.png`,
@@ -66,15 +89,10 @@ describeInChromium("a stuck saga", () => {
     expect(
       await page.evaluate<number>("document.documentElement.scrollWidth - innerWidth"),
     ).toBe(0);
-    await page.getByLabel("Reason").fill("The bank takes it now.");
+    await page.getByLabel("Reason").fill("The timer was lost.");
     await page.getByRole("button", { name: "Resume" }).click();
-    await page
-      .getByRole("status")
-      .filter({ hasText: "The bank takes it now." })
-      .waitFor();
-    await waitFor(async () => (await refunds())[0]?.status === "succeeded", {
-      message: "the refund to arrive",
-    });
+    await page.getByRole("status").filter({ hasText: "The timer was lost." }).waitFor();
+    await house.becomes(`/bookings/${booking.id}`, "expired");
     await house.until(
       `/ops/sagas/${booking.id}`,
       ({ story }) => story?.state === "done",
