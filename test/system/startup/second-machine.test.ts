@@ -13,7 +13,7 @@ const defer = deferPerTest();
 it("the start fails if SERVICES names only disabled services", async () => {
   const started = npmStart({ SERVICES: "ai", OPTIONAL_SERVICES: "none" });
   defer(() => started.dispose());
-  expect(await started.exited()).toBe(1);
+  expect(await started.exited(NODE_READY_TIMEOUT_MS)).toBe(1);
   expect(started.output()).toMatch(/SERVICES names only ai, .+; remedy/);
 });
 
