@@ -252,6 +252,8 @@ export async function playCareers(
   seed: number,
   steps: number,
 ): Promise<string[]> {
+  // The administrator is shared by all seeds, which together can take longer than an access token lasts.
+  await product.rest.renew(product.admin);
   const scene = await createScene(product, seed);
   const { house, settled } = scene;
   const debts = await loadDebts(scene);
