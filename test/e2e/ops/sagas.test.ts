@@ -6,6 +6,7 @@ import { createCourtFixture } from "#harness/court";
 import { buildWorkSlot, Market } from "#harness/market";
 import { CARD, startProductWithPayments } from "#harness/paying";
 import { type ApiResponse, type Body, createProductWorld } from "#harness/product";
+import { loseTimers } from "../../support/fixtures/lose-timers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const MINUTE = 60_000;
@@ -37,15 +38,6 @@ describe("stuck sagas", () => {
   const wait = async (ms: number): Promise<void> => {
     await clock.advance(ms);
     await rest.renew(house.admin, house.manager, ann, pat);
-  };
-  /** Deletes the timer jobs, so that the sagas can't continue automatically. */
-  const loseTimers = async (...ids: string[]): Promise<void> => {
-    const theirs = { _id: { $in: ids.map((id) => new RegExp(`/${id}$`)) } };
-    for (const name of ["booking", "billing", "marketplace"])
-      await world.client
-        .db(`${world.env.DB_PREFIX}_${name}`)
-        .collection<Body>("jobs")
-        .deleteMany(theirs);
   };
   const intervene = (
     id: string,
@@ -79,7 +71,7 @@ describe("stuck sagas", () => {
     const early = await intervene(booking.id, "resume");
     expect(early).toMatchObject({ status: 409, body: { code: "SAGA_NOT_STUCK" } });
     expect(early.body.detail).toContain("waits for the payment until");
-    await loseTimers(booking.id, paymentId);
+    await loseTimers(world, booking.id, paymentId);
     await wait(40 * MINUTE);
     await waitUntilStuck(booking.id);
 
@@ -150,7 +142,7 @@ describe("stuck sagas", () => {
     const quote = await market.offered(ann, pat, listing, buildWorkSlot(clock(), 72));
     const { jobId } = await market.ok(200, market.accept(ann, quote));
     const { paymentId } = await market.payable(ann, jobId);
-    await loseTimers(jobId, quote.id, paymentId);
+    await loseTimers(world, jobId, quote.id, paymentId);
     await wait(40 * MINUTE);
     await waitUntilStuck(quote.id);
     expect(await intervene(quote.id, "compensate")).toMatchObject({

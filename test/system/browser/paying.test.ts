@@ -4,6 +4,7 @@ import { CARD } from "#harness/paying";
 import { ADMIN } from "#harness/product";
 import { waitFor } from "#harness/waits";
 import { openChromium } from "../../support/fixtures/chromium.ts";
+import { loseTimers } from "../../support/fixtures/lose-timers.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { setUpPaidBooking } from "../../support/fixtures/paid-booking.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -64,11 +65,7 @@ describeInChromium("the console", () => {
     const booking = await house.book(ann, await house.newCourt(), 80);
     const { id: paymentId } = await till.paymentOf(ann, booking.id);
     await rest.settled();
-    for (const service of ["booking", "billing"])
-      await world.client
-        .db(`${world.env.DB_PREFIX}_${service}`)
-        .collection("jobs")
-        .deleteMany({ _id: new RegExp(`/(${booking.id}|${paymentId})$`) });
+    await loseTimers(world, booking.id, paymentId);
     await wait(40 * MINUTE);
 
     const page = await openConsole("/sagas");
