@@ -29,7 +29,8 @@ const MEASURED_AS = new Map([
       "2dd18a88",
     ],
   ],
-  ["1.6.0", ["6315fa60"]],
+  ["1.6.0", ["6315fa60", "ce1e47bf"]],
+  ["1.7.0", ["7dc272ba"]],
 ]);
 
 /** The minimum length of an abbreviated Git commit hash. */
