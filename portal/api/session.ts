@@ -9,6 +9,11 @@ import { ApiError } from "./problem.ts";
  * refresh request when nobody is logged in, and its removal tells other tabs about a logout.
  */
 const SESSION_FLAG_KEY = "residents.session";
+/**
+ * The same flag as a cookie, which the server sets together with the refresh token. Safari deletes `localStorage` after
+ * seven days without a visit, but keeps the server's cookies.
+ */
+const SESSION_FLAG_COOKIE = "residents_logged_in";
 const RENEWAL_MARGIN_MS = 30_000;
 
 export const REFRESH_COOKIE_HEADER = { "Refresh-Token-In": "cookie" } as const;
@@ -17,6 +22,9 @@ let cachedToken: { token: string; renewAt: number } | undefined;
 let pendingRenewal: Promise<void> | undefined;
 
 export const isLoggedIn = (): boolean => localStorage.getItem(SESSION_FLAG_KEY) !== null;
+
+if (!isLoggedIn() && document.cookie.split("; ").includes(`${SESSION_FLAG_COOKIE}=1`))
+  localStorage.setItem(SESSION_FLAG_KEY, String(Date.now()));
 
 function storeAccessToken({ accessToken, expiresIn }: Tokens): void {
   const ms = expiresIn * 1000;
@@ -34,6 +42,8 @@ export function beginSession(tokens: Tokens): void {
 
 export function endSession(): void {
   cachedToken = undefined;
+  // biome-ignore lint/suspicious/noDocumentCookie: The Cookie Store API needs HTTPS and Safari 18.4.
+  document.cookie = `${SESSION_FLAG_COOKIE}=; Max-Age=0; Path=/app`;
   localStorage.removeItem(SESSION_FLAG_KEY);
   dispatchEvent(new Event("sessionchange"));
 }
@@ -77,7 +87,8 @@ async function renew(): Promise<void> {
       body: { refreshToken: "" },
     })
     .catch(() => Promise.reject(new ApiError(0)));
-  if (data) storeAccessToken(data);
-  else if (response.status === 401) endSession();
+  // If the user has logged out in the meantime, the response has set the flag's cookie again, so it is deleted again.
+  if (response.status === 401 || !isLoggedIn()) endSession();
+  else if (data) storeAccessToken(data);
   else throw new ApiError(response.status, error);
 }

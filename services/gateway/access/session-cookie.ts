@@ -9,6 +9,11 @@ import { UnauthenticatedError } from "#backbone/basics";
 import { API_PREFIX, type Route } from "../routes.ts";
 
 const COOKIE_NAME = "residents_session";
+/**
+ * A cookie without a secret, which tells the portal's scripts that the browser has a session. They can delete it, so a
+ * logout also holds without a connection.
+ */
+const FLAG_COOKIE_NAME = "residents_logged_in";
 /** 400 days, the longest cookie lifetime that browsers permit. The session itself ends earlier. */
 const COOKIE_MAX_AGE_S = 400 * 86_400;
 
@@ -28,7 +33,7 @@ export function addTokenFromCookie<T>(req: IncomingMessage, route: Route, params
 
 /**
  * If the client uses the cookie, moves the refresh token from the result into the cookie, or deletes the cookie at
- * logout.
+ * logout. The portal's flag is set and deleted with it.
  * @returns the result to send to the client
  */
 export function moveTokenToCookie(
@@ -40,19 +45,29 @@ export function moveTokenToCookie(
   const session = route.def.rest?.session;
   if (!session || !wantsCookie(req)) return result;
   const endsSession = session === "ends";
-  res.setHeader(
-    "Set-Cookie",
+  const attributes = {
+    maxAge: endsSession ? 0 : COOKIE_MAX_AGE_S,
+    // The cookies are `Secure` unless the `Origin` header shows a plain HTTP page. The header is used because, behind a
+    // proxy, the gateway can't see whether the browser uses HTTPS.
+    secure: !req.headers.origin?.startsWith("http:"),
+  };
+  res.setHeader("Set-Cookie", [
     stringifySetCookie({
+      ...attributes,
       name: COOKIE_NAME,
       value: endsSession ? "" : (result as { refreshToken: string }).refreshToken,
-      maxAge: endsSession ? 0 : COOKIE_MAX_AGE_S,
       path: `${API_PREFIX}/auth/refresh`,
       httpOnly: true,
       sameSite: "strict",
-      // The cookie is `Secure` unless the `Origin` header shows a plain HTTP page. The header is used because, behind a
-      // proxy, the gateway can't see whether the browser uses HTTPS.
-      secure: !req.headers.origin?.startsWith("http:"),
     }),
-  );
+    // The flag is `Lax`, so that the portal also sees it when a link in an e-mail opens the page.
+    stringifySetCookie({
+      ...attributes,
+      name: FLAG_COOKIE_NAME,
+      value: endsSession ? "" : "1",
+      path: "/app",
+      sameSite: "lax",
+    }),
+  ]);
   return endsSession ? result : { ...(result as object), refreshToken: "" };
 }

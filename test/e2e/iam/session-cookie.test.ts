@@ -27,9 +27,12 @@ describe("refresh token cookie", () => {
       ...IN_COOKIE,
       origin: "https://example.com",
     });
-    expect(login.headers.get("set-cookie")).toMatch(
-      /; Path=\/api\/v1\/auth\/refresh; HttpOnly; Secure; SameSite=Strict$/,
-    );
+    expect(login.headers.getSetCookie()).toEqual([
+      expect.stringMatching(
+        /; Path=\/api\/v1\/auth\/refresh; HttpOnly; Secure; SameSite=Strict$/,
+      ),
+      "residents_logged_in=1; Max-Age=34560000; Path=/app; Secure; SameSite=Lax",
+    ]);
     expect((await login.json()).refreshToken).toBe("");
 
     const renewed = await post(
@@ -46,7 +49,9 @@ describe("refresh token cookie", () => {
       {},
       { ...IN_COOKIE, authorization: `Bearer ${accessToken}` },
     );
-    expect(logout.headers.get("set-cookie")).toContain("=; Max-Age=0");
+    expect(logout.headers.getSetCookie()).toEqual(
+      Array(2).fill(expect.stringContaining("=; Max-Age=0")),
+    );
     const late = await post(
       "/auth/refresh",
       { refreshToken: "" },
