@@ -5,6 +5,7 @@ import { loadTexts } from "./language/texts.ts";
 import { App } from "./shell/app.tsx";
 import { trackNavigation } from "./shell/back-navigation.ts";
 import { watchHistory } from "./ui/close-on-back.ts";
+import { dropExpiredFiles } from "./ui/draft-files.ts";
 
 const darkModeQuery = matchMedia("(prefers-color-scheme: dark)");
 const setTheme = (isDark: boolean): void =>
@@ -15,6 +16,7 @@ addEventListener("afterprint", () => setTheme(darkModeQuery.matches));
 setTheme(darkModeQuery.matches);
 
 addEventListener("sessionchange", () => queryClient.clear());
+dropExpiredFiles();
 watchHistory();
 trackNavigation();
 loadTexts().then(

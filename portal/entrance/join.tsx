@@ -9,7 +9,6 @@ import { PrivacyHint } from "../ui/firm.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { Loading } from "../ui/loaded.tsx";
 import { ErrorAlert } from "../ui/problem.tsx";
-import { PENDING_CODE_KEY } from "./login.tsx";
 import {
   EntrancePage,
   getBrowserSettings,
@@ -18,6 +17,7 @@ import {
   readUrlFragment,
   SuccessMessage,
 } from "./parts.tsx";
+import { dropPendingCode, loadPendingCode, savePendingCode } from "./pending-code.ts";
 import { waitForBuildingAccess } from "./wait-for-access.ts";
 import { explain, t } from "./words.ts";
 
@@ -103,15 +103,15 @@ const AlternativeLinks = (): VNode => (
 function JoinByCode(): VNode {
   const { route } = useLocation();
   const [initialCode] = useState(() => {
-    const pendingCode = localStorage.getItem(PENDING_CODE_KEY) ?? "";
-    if (isLoggedIn()) localStorage.removeItem(PENDING_CODE_KEY);
+    const pendingCode = loadPendingCode();
+    if (isLoggedIn()) dropPendingCode();
     return readUrlFragment("code") || pendingCode;
   });
 
   async function join({ text, has }: FormValues): Promise<void> {
     const code = text("code");
     if (!isLoggedIn()) {
-      localStorage.setItem(PENDING_CODE_KEY, code);
+      savePendingCode(code);
       return route(has("known") ? "/app/login" : "/app/register");
     }
     const { buildingId, status } = await api.post("/residencies", { body: { code } });

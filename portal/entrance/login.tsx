@@ -13,17 +13,15 @@ import { Card } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { EmailField, EntrancePage } from "./parts.tsx";
 import { canUsePasskeys } from "./passkeys.ts";
+import { loadPendingCode } from "./pending-code.ts";
 import { demoRoles, explain, t } from "./words.ts";
-
-/** The `localStorage` key that keeps a building's join code while the person who entered it registers and logs in. */
-export const PENDING_CODE_KEY = "residents.code";
 
 export default function Login(): VNode {
   const { path, route } = useLocation();
   const [needsCode, setNeedsCode] = useState(false);
 
   function onLogin(tokens: Tokens): void {
-    if (localStorage.getItem(PENDING_CODE_KEY)) route("/app/join", true);
+    if (loadPendingCode()) route("/app/join", true);
     else if (path === "/app/login") route("/app/", true);
     beginSession(tokens);
   }

@@ -2,16 +2,15 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api, download } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
-import { endSession } from "../api/session.ts";
 import { LANGUAGES, language } from "../language/language.ts";
 import { Initials, useAvatar } from "../photos/avatar.tsx";
 import { type PictureChange, PictureField } from "../photos/picture-field.tsx";
 import { shrinkPhoto } from "../photos/shrink.ts";
+import { clearBrowser } from "../shell/log-out.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
-import { dropAllDrafts } from "../ui/drafts.ts";
 import { Field, Select } from "../ui/fields.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { Card } from "../ui/page.tsx";
@@ -44,8 +43,7 @@ export default function Profile(): VNode {
   async function deleteAccount({ text }: FormValues): Promise<void> {
     if (text("email").toLowerCase() !== me.email) throw new InputError(t.otherAddress);
     await api.delete("/users/me");
-    dropAllDrafts();
-    endSession();
+    clearBrowser();
     showToast(t.deleted);
   }
 

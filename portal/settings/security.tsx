@@ -3,6 +3,7 @@ import { api } from "../api/api.ts";
 import { endSession } from "../api/session.ts";
 import { NewPasswordField } from "../entrance/parts.tsx";
 import { canUsePasskeys } from "../entrance/passkeys.ts";
+import { clearBrowser } from "../shell/log-out.ts";
 import { usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
@@ -38,7 +39,7 @@ async function changeEmail(values: FormValues): Promise<void> {
 
 async function logOutEverywhere(): Promise<void> {
   await api.post("/auth/logout-all");
-  endSession();
+  clearBrowser();
 }
 
 export default function Security(): VNode {

@@ -3,15 +3,12 @@
 import { LogOut, Menu } from "lucide-preact";
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
-import { api } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { endSession } from "../api/session.ts";
 import { features } from "../features.ts";
-import { stopPush } from "../settings/push.ts";
 import { ActionButton } from "../ui/button.tsx";
-import { dropAllDrafts } from "../ui/drafts.ts";
 import { Page } from "../ui/page.tsx";
 import type { MenuEntry } from "./feature.ts";
+import { logOut } from "./log-out.ts";
 import { usePerson } from "./person.ts";
 import { t } from "./words.ts";
 
@@ -86,16 +83,6 @@ export function FullMenu({ label }: { label: string }): VNode {
       </ActionButton>
     </nav>
   );
-}
-
-async function logOut(): Promise<void> {
-  // Turn push off, so that the next user of this device doesn't get this user's notifications.
-  await stopPush().catch(() => {});
-  await api.post("/auth/logout");
-  dropAllDrafts();
-  history.replaceState(null, "", "/app/");
-  dispatchEvent(new PopStateEvent("popstate"));
-  endSession();
 }
 
 export function PhoneBar(): VNode {

@@ -6,7 +6,7 @@ import { clear, del, delMany, get, keys, set } from "idb-keyval";
 
 const PREFIX = "residents.files.";
 /** Stored files are deleted after this time, because the browser doesn't tell us when their tab is closed for good. */
-const RETENTION_MS = 7 * 86_400_000;
+const RETENTION_MS = 86_400_000;
 
 /**
  * Runs an IndexedDB operation and ignores its failure, which can happen in a private window or on a full disk. The form
@@ -43,8 +43,10 @@ export function dropDraftFiles(draft: string): void {
 
 export const dropAllFiles = (): void => void ignoreErrors(clear);
 
+/** Deletes the expired files, except those of this tab's drafts. */
 export function dropExpiredFiles(): void {
+  const ownKeys = Object.values(sessionStorage);
   const isExpired = (key: string): boolean =>
-    Number.parseInt(key, 10) < Date.now() - RETENTION_MS;
+    !ownKeys.includes(key) && Number.parseInt(key, 10) < Date.now() - RETENTION_MS;
   void ignoreErrors(async () => delMany((await keys<string>()).filter(isExpired)));
 }

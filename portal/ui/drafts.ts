@@ -2,7 +2,7 @@
  * Stores drafts: what the user has typed into a form but not sent. A draft stays in its tab through a reload, a lost
  * connection and a new login.
  */
-import { dropAllFiles, dropDraftFiles, dropExpiredFiles } from "./draft-files.ts";
+import { dropAllFiles, dropDraftFiles } from "./draft-files.ts";
 import type { Edits } from "./edits.ts";
 
 const PREFIX = "residents.draft.";
@@ -50,6 +50,5 @@ export function dropAllDrafts(): void {
 export function setDraftOwner(userId: string): void {
   const owner = sessionStorage.getItem(PREFIX);
   if (owner !== null && owner !== userId) dropAllDrafts();
-  dropExpiredFiles();
   sessionStorage.setItem(PREFIX, userId);
 }

@@ -8,7 +8,7 @@ import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";
 import { HEIC } from "../../support/heic.ts";
 
-const { rest, manager, buildingId, unitId, logIn } = await setUpPortal();
+const { rest, admin, manager, buildingId, unitId, logIn } = await setUpPortal();
 const office = rest.as(manager);
 await rest.settled();
 const { body: ticket } = await rest.ok(
@@ -19,6 +19,14 @@ const { body: ticket } = await rest.ok(
     title: "Damp wall",
     description: "Behind the door.",
   }),
+);
+const ann = await rest.newPerson(admin, "Ann");
+await rest.moveIn(ann, manager, unitId);
+const { body: annsTicket } = await rest.ok(
+  201,
+  rest
+    .as(ann)
+    .post("/tickets", { unitId, category: "other", title: "Tap", description: "Drips." }),
 );
 const TICKET = `/app/tickets/${ticket.id}`;
 
@@ -119,6 +127,26 @@ describeInChromium("the portal in a browser", () => {
     await button(page, "Log out").click();
     await button(page, "Log in").waitFor();
     expect(await countStoredDrafts(page)).toBe(0);
+  });
+
+  it.each([
+    ["an offline logout", "/app/menu", "Log out"],
+    ["logging out everywhere", "/app/settings/security", "Log out everywhere"],
+  ])("%s deletes the drafts and photos of all tabs", async (_, path, name) => {
+    const page = await logIn(ann, `/app/tickets/${annsTicket.id}`);
+    await page.getByLabel("Add photos").setInputFiles(await createPhoto("a.jpg", "#468"));
+    await page.getByLabel("Your comment").fill("Private words");
+    const second = await page.context().newPage();
+    await second.goto(rest.url + path);
+    await button(second, name).waitFor();
+    await page.context().setOffline(name === "Log out");
+    await button(second, name).click();
+    if (name !== "Log out") await second.locator("dialog [type=submit]").click();
+    await page.waitForFunction("!JSON.stringify(sessionStorage).includes('Private')");
+    expect(await countStoredDrafts(page)).toBe(0);
+    await page.context().setOffline(false);
+    await second.reload();
+    await button(second, "Log in").waitFor();
   });
 
   it("the browser's Back button closes an open dialog, and a closed dialog leaves no extra history entry", async () => {

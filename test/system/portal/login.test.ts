@@ -72,7 +72,9 @@ describeInChromium("registration and login", () => {
     await page.reload();
     await page.getByRole("heading", { name: "Menu" }).waitFor();
     await look(page, "menu");
-    const [cookie] = await page.context().cookies();
+    const cookie = (await page.context().cookies()).find(
+      ({ name }) => name === "residents_session",
+    );
     expect(cookie).toMatchObject({ httpOnly: true, sameSite: "Strict" });
     const readable = await page.evaluate(
       "JSON.stringify([document.cookie, localStorage, sessionStorage])",
@@ -84,6 +86,29 @@ describeInChromium("registration and login", () => {
     await second.getByRole("button", { name: "Log out" }).click();
     await page.getByRole("button", { name: "Log in" }).waitFor();
     expect(await page.context().cookies()).toEqual([]);
+  });
+
+  it("a login survives the loss of localStorage, and a logout without a connection holds", async () => {
+    const page = await logIn(manager, "/app/menu");
+    await page.evaluate("localStorage.clear()");
+    await page.reload();
+    await page.getByRole("heading", { name: "Menu" }).waitFor();
+    await page.route("**/auth/logout", () => {});
+    await page.getByRole("button", { name: "Log out" }).click();
+    await page.getByRole("button", { name: "Log in" }).waitFor();
+    await page.reload();
+    await page.getByRole("button", { name: "Log in" }).waitFor();
+  });
+
+  it("a join code that has waited for more than an hour is not offered to the next user", async () => {
+    const page = await open("/join#code=ABCD-EFGH");
+    await page.locator("[name=known]").click();
+    await page.getByLabel("E-mail").fill(manager.email);
+    await page.getByLabel("Password").fill(manager.password);
+    await page.clock.setFixedTime(Date.now() + 61 * 60_000);
+    await page.keyboard.press("Enter");
+    await page.locator("#content h1").waitFor();
+    expect(await page.evaluate("JSON.stringify(localStorage)")).not.toContain("ABCD");
   });
 
   it("the portal uses the browser's language, and switching language keeps typed text", async () => {
