@@ -3,6 +3,8 @@
  * with that key get the stored response.
  */
 
+import { randomUUID } from "node:crypto";
+import { Stream } from "node:stream";
 import {
   type ActionSchema,
   type Context,
@@ -174,6 +176,12 @@ const originalParams = new WeakMap<object, unknown>();
  */
 function readParams(ctx: Context): unknown {
   const rawParams: unknown = ctx.params ?? {};
+  // A stream's content is unknown before the action has read it. If no parameters identify the content, a random value
+  // is hashed, so that a repeated call is rejected instead of getting the response for what may be another file.
+  const isBareStream =
+    rawParams instanceof Stream ||
+    (getField(ctx, "stream") && Object.keys(rawParams as object).length === 0);
+  if (isBareStream) return randomUUID();
   const isRetry = Boolean(getField(ctx, "_retryAttempts"));
   const params: unknown =
     (isRetry && originalParams.get(rawParams as object)) ||

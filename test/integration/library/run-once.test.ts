@@ -60,6 +60,39 @@ it.each([{}, { strict: true }, { strict: true, restoreInput: false }])(
   },
 );
 
+it.each([
+  ["as the parameters", (stream) => [stream, {}]],
+  ["without parameters", (stream) => [{}, { stream }]],
+])(
+  "rejects a second stream under the same idempotency key, if it is passed %s",
+  async (_, toCall) => {
+    const { broker, callWithKey } = await startShop();
+    await callWithKey(() => "imported");
+    const send = (text) => {
+      const [params, options] = toCall(Readable.from([text]));
+      return broker.call("shop.run", params, {
+        ...options,
+        meta: { idempotencyKey: "upload" },
+      });
+    };
+    expect(await send("ada")).toBe("imported");
+    await expect(send("cleo")).rejects.toMatchObject({ type: "IDEMPOTENCY_KEY_REUSED" });
+  },
+);
+
+it("replays the response for a stream whose parameters identify it", async () => {
+  const { broker, callWithKey } = await startShop();
+  let runs = 0;
+  await callWithKey(() => ++runs);
+  const send = () =>
+    broker.call(
+      "shop.run",
+      { sha256: "ab" },
+      { stream: Readable.from(["ada"]), meta: { idempotencyKey: "upload" } },
+    );
+  expect([await send(), await send()]).toEqual([2, 2]);
+});
+
 it("with `retry: false`, the function runs once, and the insert of a duplicate key throws immediately", async () => {
   const { transaction, listIds, db } = await startShop();
   await add(db, "taken");
