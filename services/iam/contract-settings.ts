@@ -56,7 +56,7 @@ const table = {
   SECRETS_KEY: {
     read: pattern("", /^$|^[\w+/=-]{43,}$/, "at least 32 random bytes in base64"),
     help: [
-      "Encrypts the secrets of authenticator apps. Generate it with `openssl rand -base64 32`; use the same on all nodes, and do not",
+      "Encrypts signing keys and the secrets of authenticator apps. Generate it with `openssl rand -base64 32`; use the same on all nodes, and do not",
       "change it while any are in use. Not set: the key is stored in iam's database, next to the secrets.",
     ],
     example: "",

@@ -1,4 +1,5 @@
 import type { ServiceBroker } from "moleculer";
+import { isOtherReleaseRunning } from "#shared/node/version";
 import { SESSION_CHANGED } from "./contract.ts";
 import { buildRelyingParty, type RelyingParty } from "./passkeys/passkeys.ts";
 import { SecretCipher } from "./second-factor/sealer.ts";
@@ -42,13 +43,15 @@ export function createDeps(broker: ServiceBroker): IamDeps {
   const { backbone } = broker;
   let loading: ReturnType<IamDeps["loadSecrets"]> | undefined;
   const load = async () => {
-    const keys = await Keyring.load(
-      backbone.database("iam"),
-      backbone.env.JWT_PRIVATE_KEY,
-    );
-    const sealer = new SecretCipher(
-      Buffer.from(backbone.env.SECRETS_KEY || keys.computeHmac("sealing", "")),
-    );
+    const { JWT_PRIVATE_KEY, SECRETS_KEY } = backbone.env;
+    const cipher = SECRETS_KEY ? new SecretCipher(Buffer.from(SECRETS_KEY)) : undefined;
+    const keys = await Keyring.load(backbone.database("iam"), JWT_PRIVATE_KEY, {
+      cipher,
+      isUpgrading: () => isOtherReleaseRunning(broker),
+      logger: broker.getLogger("iam"),
+    });
+    const sealer =
+      cipher ?? new SecretCipher(Buffer.from(keys.computeHmac("sealing", "")));
     return { keys, tokens: new Tokens(keys, backbone.env), sealer };
   };
   const cache = new ActorCache();

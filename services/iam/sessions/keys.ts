@@ -2,6 +2,7 @@
  * Manages the Ed25519 keys that sign tokens, and the secret from which refresh tokens are derived. They are stored in
  * MongoDB, so that all nodes share them. The newest key signs, unless JWT_PRIVATE_KEY is set. After a rotation, the old
  * key stays valid for 25 hours unless it is revoked. That is longer than any signed token lives.
+ * If SECRETS_KEY is set, new keys are stored encrypted with it, so that a backup is not enough to sign tokens.
  */
 import {
   createHash,
@@ -14,13 +15,17 @@ import {
   randomBytes,
 } from "node:crypto";
 import type { Collection, Db } from "mongodb";
+import type { Logger } from "#backbone";
 import { isDuplicateKey } from "#backbone/support";
+import type { SecretCipher } from "../second-factor/sealer.ts";
 
 interface KeyDoc {
   /** The key id, or "active" for the first key that was ever created. That first document also holds `refreshSecret`. */
   _id: string;
   /** The private key as a PKCS#8 PEM. */
   privateKey: string;
+  /** Set if `privateKey` is encrypted with SECRETS_KEY. */
+  isSealed?: true;
   /**
    * The secret from which refresh tokens and the tokens in links are derived, in base64. Only the first key's document
    * has it.
@@ -36,6 +41,14 @@ export interface SigningKey {
   privateKey: KeyObject;
   publicKey: KeyObject;
   createdAt: Date;
+}
+
+export interface Sealing {
+  /** Encrypts with SECRETS_KEY. It is undefined if that setting is missing. */
+  cipher: SecretCipher | undefined;
+  /** Returns true while nodes of another release are running, which may be unable to read an encrypted key. */
+  isUpgrading: () => boolean;
+  logger: Logger;
 }
 
 const FIRST_KEY_ID = "active";
@@ -62,6 +75,7 @@ const filterValidKeys = <K extends { createdAt: Date }>(
 export class Keyring {
   readonly #collection: Collection<KeyDoc>;
   readonly #configuredKey: SigningKey | undefined;
+  readonly #sealing: Sealing | undefined;
   #keys: SigningKey[] = [];
   #refreshSecret = Buffer.alloc(0);
   #reloadedAt = 0;
@@ -69,8 +83,13 @@ export class Keyring {
   #lastStartedReload = 0;
   #lastAppliedReload = 0;
 
-  private constructor(collection: Collection<KeyDoc>, configuredPem: string) {
+  private constructor(
+    collection: Collection<KeyDoc>,
+    configuredPem: string,
+    sealing?: Sealing,
+  ) {
     this.#collection = collection;
+    this.#sealing = sealing;
     // A key from the settings becomes the signing key. A replaced key normally stays valid for 25 hours after its
     // successor was created. This key gets the creation time 1970, so the last stored key, which it replaces, is
     // invalid at once.
@@ -82,12 +101,22 @@ export class Keyring {
   }
 
   /**
-   * Loads the keys from the database, and creates the first key if there is none.
+   * Loads the keys from the database, and creates a key if there is none that this node can read.
    * @param configuredPem the private key from the settings (PEM in base64), or an empty string
    */
-  static async load(db: Db, configuredPem: string): Promise<Keyring> {
-    const keyring = new Keyring(db.collection<KeyDoc>("signing_keys"), configuredPem);
+  static async load(db: Db, configuredPem: string, sealing?: Sealing): Promise<Keyring> {
+    const keyring = new Keyring(
+      db.collection<KeyDoc>("signing_keys"),
+      configuredPem,
+      sealing,
+    );
     await keyring.reload();
+    if (keyring.#keys.length === 0) {
+      sealing?.logger.warn(
+        "The stored signing key was encrypted with another SECRETS_KEY, so a new key is created. Links in earlier e-mails stop working.",
+      );
+      await keyring.rotate(new Date(), false);
+    }
     return keyring;
   }
 
@@ -145,7 +174,7 @@ export class Keyring {
   async rotate(now: Date, revoke: boolean): Promise<void> {
     const privateKey = newPrivateKey();
     const { kid } = parseSigningKey(privateKey, now);
-    await this.#collection.insertOne({ _id: kid, privateKey, createdAt: now });
+    await this.#collection.insertOne({ ...this.#seal(kid, privateKey), createdAt: now });
     if (revoke)
       await this.#collection.updateMany(
         { _id: { $ne: kid }, revokedAt: { $exists: false } },
@@ -168,12 +197,40 @@ export class Keyring {
     this.#lastAppliedReload = reloadNumber;
     const storedKeys = docs
       .filter(({ revokedAt }) => !revokedAt)
-      .map((doc) => parseSigningKey(doc.privateKey, doc.createdAt));
-    this.#keys = this.#configuredKey ? [...storedKeys, this.#configuredKey] : storedKeys;
+      .map((doc) => this.#open(doc));
+    // The keys before an unreadable key are dropped too. It has replaced them, so they must not become valid again.
+    const keys = [
+      ...storedKeys.slice(storedKeys.lastIndexOf(undefined) + 1),
+      this.#configuredKey,
+    ].filter((key) => key !== undefined);
+    // While SECRETS_KEY is being replaced, a node with the old value can't read the newest key, and keeps its own.
+    if (keys.length > 0) this.#keys = keys;
     this.#refreshSecret = Buffer.from(
       docs.find(({ _id }) => _id === FIRST_KEY_ID)?.refreshSecret ?? "",
       "base64",
     );
+  }
+
+  #seal(_id: string, pem: string): Pick<KeyDoc, "_id" | "privateKey" | "isSealed"> {
+    const sealing = this.#sealing;
+    if (sealing?.cipher && !sealing.isUpgrading())
+      return { _id, privateKey: sealing.cipher.encrypt(pem, _id), isSealed: true };
+    if (sealing?.cipher)
+      sealing.logger.warn(
+        "The new signing key is stored unencrypted, because nodes of another release are running; remedy: rotate it again after the upgrade.",
+      );
+    return { _id, privateKey: pem };
+  }
+
+  /** Returns undefined if the key was encrypted with another SECRETS_KEY than this node has. */
+  #open({ _id, privateKey, isSealed, createdAt }: KeyDoc): SigningKey | undefined {
+    if (!isSealed) return parseSigningKey(privateKey, createdAt);
+    try {
+      const pem = this.#sealing?.cipher?.decrypt(privateKey, _id);
+      return pem ? parseSigningKey(pem, createdAt) : undefined;
+    } catch {
+      return undefined;
+    }
   }
 
   #read(): Promise<KeyDoc[]> {
@@ -188,8 +245,7 @@ export class Keyring {
     const refreshSecret = randomBytes(32).toString("base64");
     try {
       await this.#collection.insertOne({
-        _id: FIRST_KEY_ID,
-        privateKey: newPrivateKey(),
+        ...this.#seal(FIRST_KEY_ID, newPrivateKey()),
         refreshSecret,
         createdAt: new Date(),
       });
