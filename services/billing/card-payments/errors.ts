@@ -85,15 +85,17 @@ export const PaymentsOffError = unavailable(
  * Creates the error for a request that got no usable response from the payment provider. The request may have been
  * carried out, so retry it with the same idempotency key.
  * @param isKeySpent true if the provider will repeat this failure for as long as it remembers the idempotency key
+ * @param cause what went wrong. Only operators read it, because clients get a fixed text for every outage.
  */
-export const createProviderUnavailableError = (provider: string, isKeySpent = false) =>
-  new UnavailableError(
-    `The payment provider (${provider}) does not answer at the moment. Try again.`,
-    {
-      retryAfter: 5,
-      ...(isKeySpent && { isKeySpent }),
-    },
-  );
+export const createProviderUnavailableError = (
+  provider: string,
+  isKeySpent = false,
+  cause = "no response",
+) =>
+  new UnavailableError(`The payment provider (${provider}) is unavailable: ${cause}.`, {
+    retryAfter: 5,
+    ...(isKeySpent && { isKeySpent }),
+  });
 
 export type RefusalReason = "unsigned" | "old" | "forged" | "malformed" | "unexpected";
 const REFUSAL_MESSAGES: Readonly<Record<RefusalReason, string>> = {

@@ -184,3 +184,17 @@ it("lists balance transactions in pages, each with its payout, transfer or payme
     next: undefined,
   });
 });
+
+it("names the cause if Stripe rejects the API key or can't be reached, without quoting the key", async () => {
+  const read = (secretKey: string, url: string) =>
+    stripeProvider({ secretKey, webhookSecrets: ["whsec_1"], url }).read("pi_1");
+  await expect(read("sk_test_expired", peer.url)).rejects.toMatchObject({
+    code: "UNAVAILABLE",
+    message:
+      "The payment provider (stripe) is unavailable: StripeAuthenticationError, 401.",
+  });
+  const stoppedPeer = await StripePeer.start();
+  const { url } = stoppedPeer;
+  await stoppedPeer.close();
+  await expect(read(KEY, url)).rejects.toThrow("StripeConnectionError, ECONNREFUSED");
+});

@@ -1,5 +1,6 @@
 /** Loads Stripe's SDK on first use, and converts its errors to billing's errors. */
 import type Stripe from "stripe";
+import { getField } from "#backbone/basics";
 import { lazy, requirePackage } from "#shared/flow/lazy";
 import { createProviderUnavailableError, ProviderRefusedError } from "../errors.ts";
 
@@ -25,12 +26,24 @@ export async function mapStripeErrors<T>(request: Promise<T>): Promise<T> {
       (error.rawType === "idempotency_error" && statusCode === 400) ||
       code === "idempotency_error";
     if (statusCode === 500 || isKeyConflict)
-      throw createProviderUnavailableError("stripe", true);
+      throw createProviderUnavailableError("stripe", true, describeCause(error));
     if (
       error instanceof errors.StripeInvalidRequestError ||
       error instanceof errors.StripeCardError
     )
       throw new ProviderRefusedError(message);
-    throw createProviderUnavailableError("stripe");
+    throw createProviderUnavailableError("stripe", false, describeCause(error));
   }
 }
+
+/**
+ * Describes a failure for the log, such as `StripeAuthenticationError, 401, api_key_expired`. For a failed connection,
+ * `detail` has Node's error. Stripe's message is left out, because it quotes a part of the API key.
+ */
+const describeCause = ({
+  type,
+  statusCode,
+  code,
+  detail,
+}: Stripe.errors.StripeError): string =>
+  [type, statusCode, code, getField(detail, "code")].filter(Boolean).join(", ");

@@ -54,7 +54,11 @@ export const confirmPayment = implement(
       const before = (await payments(tx).findOne({ _id: payment._id })) ?? payment;
       checkPayable(before, now);
       if (before.provider && before.provider.ref !== providerRef.ref)
-        throw createProviderUnavailableError(provider.name);
+        throw createProviderUnavailableError(
+          provider.name,
+          false,
+          "another request has started this payment",
+        );
       const after = before.provider ? before : markStarted(before, providerRef, tx.now);
       if (after !== before) {
         await savePayment(tx, after);
