@@ -316,6 +316,18 @@ const DIFFERENCES: readonly Difference[] = [
     ],
     reason: TICKET_NOTIFICATIONS,
   },
+  ...["e2e/attachments", "e2e/tickets/attachments"].map(
+    (file): Difference => ({
+      since: "1.8.0",
+      file,
+      tests: [
+        "a 10 MB file downloads unchanged, with the type detected from its bytes and with sandboxing headers",
+        "a file of 10 MB comes back byte by byte, as what its bytes say, and is no page of ours",
+      ],
+      reason:
+        "corrects: it compares the exact content security policy of a download, which lacked frame-ancestors.",
+    }),
+  ),
 ];
 
 const isLater = (a: string, b: string): boolean =>

@@ -111,17 +111,24 @@ export function buildPages({ broker, isStopping }: PagesOptions): Map<string, Pa
 }
 
 /** The page that previews all notification texts, in the language given by `?locale=`. */
-const mailsPage =
-  (broker: ServiceBroker): Page =>
-  async (req, res) => {
-    const requestedLocale =
-      new URL(req.url ?? "/", "http://gateway").searchParams.get("locale") ?? "en";
-    const locale = LANGUAGE_CODES.find((code) => code === requestedLocale);
-    if (!locale) throw new NotFoundError("A page in that language");
-    const { html } = await createCall(broker)("notifications.showPreviews", { locale });
-    res.setHeader("Content-Security-Policy", PAGE_CSP);
-    sendBody(req, res, 200, HTML_TYPE, html);
+function mailsPage(broker: ServiceBroker): Page {
+  const pagesByLocale = new Map<string, Page>(
+    LANGUAGE_CODES.map((locale) => [
+      locale,
+      cachedPage(
+        HTML_TYPE,
+        async () =>
+          (await createCall(broker)("notifications.showPreviews", { locale })).html,
+      ),
+    ]),
+  );
+  return (req, res) => {
+    const { searchParams } = new URL(req.url ?? "/", "http://gateway");
+    const page = pagesByLocale.get(searchParams.get("locale") ?? "en");
+    if (!page) throw new NotFoundError("A page in that language");
+    return page(req, res);
   };
+}
 
 /** Wraps a page so that it answers OPTIONS requests, and rejects all other methods except GET and HEAD. */
 export const createPageHandler =

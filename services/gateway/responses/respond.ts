@@ -109,7 +109,10 @@ export async function sendStream(
   stream: Readable,
   { type, name, bytes, etag, part, omitted, shared: isEmbeddable = false }: FileInfo,
 ): Promise<void> {
-  res.setHeader("Content-Security-Policy", "default-src 'none'; sandbox");
+  res.setHeader(
+    "Content-Security-Policy",
+    "default-src 'none'; frame-ancestors 'none'; sandbox",
+  );
   if (isEmbeddable) {
     res.setHeader("Cross-Origin-Resource-Policy", "cross-origin");
     res.setHeader("Cache-Control", "private, max-age=600");

@@ -78,7 +78,7 @@ describe("attachments", () => {
       "content-type": "image/jpeg",
       "content-length": String(10 * MB),
       "content-disposition": "attachment; filename*=UTF-8''K%C3%BCche%20%281%29%27s.jpg",
-      "content-security-policy": "default-src 'none'; sandbox",
+      "content-security-policy": "default-src 'none'; frame-ancestors 'none'; sandbox",
       "x-content-type-options": "nosniff",
     });
     expect(Buffer.from(await answer.arrayBuffer()).equals(content)).toBe(true);
