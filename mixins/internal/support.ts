@@ -25,7 +25,7 @@ export {
 } from "../contracts/schema/checked-action.ts";
 export { IDEMPOTENCY } from "../idempotency/answer.ts";
 export { blankAnswersWith } from "../idempotency/blank-answers.ts";
-export { commandKey, runOnce } from "../idempotency/command.ts";
+export { type CommandKey, commandKey, runOnce } from "../idempotency/command.ts";
 export { RateGate } from "../jobs/rate-gate.ts";
 export { matching, readTogether } from "../mongo/batching/read-together.ts";
 export { disableDeferredInserts } from "../mongo/batching/write-buffer.ts";

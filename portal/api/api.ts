@@ -1,4 +1,6 @@
 /** Sends requests through the generated API client. Paths are written as in the API reference, without `/api/v1`. */
+
+import { hasSecretParam } from "#shared/secret-params";
 import { createClient, type paths } from "../../clients/typescript/src/index.ts";
 import { getIdempotencyKey } from "./idempotency-keys.ts";
 import { pause } from "./pause.ts";
@@ -91,7 +93,9 @@ async function send(
   ]);
   const headers = {
     ...(path.startsWith("/auth/") && REFRESH_COOKIE_HEADER),
-    ...(method === "post" && { "Idempotency-Key": getIdempotencyKey(fingerprint) }),
+    ...(method === "post" && {
+      "Idempotency-Key": getIdempotencyKey(fingerprint, hasSecretParam(body)),
+    }),
     ...(version !== undefined && { "If-Match": `"${version}"` }),
   };
   const sendOnce = async (rejectedToken?: string): Promise<HttpResult> => {

@@ -9,8 +9,7 @@ const readKeys = (): Record<string, string> =>
   JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? "{}");
 
 /**
- * Hashes a request with FNV-1a. Requests can contain passwords, so only their hashes are stored. `crypto.subtle` is not
- * used because it needs HTTPS.
+ * Hashes a request with FNV-1a. `crypto.subtle` is not used because it needs HTTPS.
  */
 function digest(text: string): string {
   let hash = 0x811c9dc5;
@@ -22,10 +21,20 @@ function digest(text: string): string {
 /** For each user action that is running, the hashes of the requests that it has sent. */
 const runningActions = new Set<Set<string>>();
 
-export function getIdempotencyKey(request: string): string {
+const newRandomId = (): string => crypto.getRandomValues(new Uint32Array(4)).join("-");
+
+/**
+ * The random values that are stored in place of the hashes of requests with a secret, because a password could be
+ * guessed from its hash. They are kept only in memory, so such a request gets a new key after a reload.
+ */
+const aliasesByHash: Record<string, string> = {};
+
+export function getIdempotencyKey(request: string, hasSecret: boolean): string {
   const keys = readKeys();
-  const requestHash = digest(request);
-  keys[requestHash] ??= crypto.getRandomValues(new Uint32Array(4)).join("-");
+  const hash = digest(request);
+  if (hasSecret) aliasesByHash[hash] ??= newRandomId();
+  const requestHash = aliasesByHash[hash] ?? hash;
+  keys[requestHash] ??= newRandomId();
   if (runningActions.size === 0) return keys[requestHash];
   for (const hashes of runningActions) hashes.add(requestHash);
   sessionStorage.setItem(STORAGE_KEY, JSON.stringify(keys));

@@ -6,6 +6,7 @@ import { listCatalogueEvents } from "#backbone/contracts";
 import type { Contract, Expiring, Processing } from "#shared/contract";
 import { BACKBONE_RETENTION } from "#shared/domain/retention";
 import { ROOT } from "../../cli/installation/folders.ts";
+import { MAX_LINES_PER_MINUTE } from "../../services/gateway/security-log.ts";
 import { readEnv } from "../../services/settings.ts";
 import { GENERATED_NOTICE, inlineCode, renderTable } from "./domain-page.ts";
 
@@ -14,6 +15,27 @@ type Sources = readonly { service: string; text: string }[];
 
 const storesPersonalData = (contract: Contract): contract is PersonalDataContract =>
   contract.processing !== undefined;
+
+const LOG_SECTION = `## What is logged
+
+The gateway logs security events under the module name \`security\`. A line has the time, the request's id, the route's pattern, the outcome, the user's id and the client's IP address:
+
+\`\`\`text
+POST /api/v1/auth/login 401 WRONG_CREDENTIALS user=0193c0de-7b1a-7c3e-9f21-5a8d4e6b2c10 ip=203.0.113.7
+\`\`\`
+
+| Logged | Examples |
+| --- | --- |
+| every request that sends or creates a secret, whatever its outcome | a login, a new password, a second factor, a new API key |
+| every change that only administrators may make | a rotation of the signing key |
+| status 401 and 403, except for an expired token or session | \`REFRESH_TOKEN_REUSED\`, a missing role |
+| status 429 | a lockout (\`TOO_MANY_TRIES\`), a rate limit |
+| status 503, as a warning with its cause, and without user and address | a rejected Stripe key |
+
+Nothing that a client has typed is logged, not even an e-mail address. An unknown user is \`user=-\`, and a request with an API key also has \`key=\` with the key's id. A request for a record that the user may not see gets 404, and is not logged.
+A failure that recurs is logged once a minute, followed by its count. Beyond ${MAX_LINES_PER_MINUTE} different failures in a minute, a gateway only counts them. The lines need \`LOG_LEVEL=info\`, which is the default.
+
+The rest of the log has errors, slow requests and the work of the services, with ids but without users' texts. Deleting an account does not change the logs, so its id and IP addresses stay [as long as the log files](deployment.md#logs).`;
 
 export function renderPrivacyPage(contracts: readonly Contract[]): string {
   const sources = readSources(contracts);
@@ -55,6 +77,7 @@ export function renderPrivacyPage(contracts: readonly Contract[]): string {
     "## External recipients",
     "Residents sends data to these recipients only if you have configured them with the setting in the last column.",
     renderRecipients(dataContracts),
+    LOG_SECTION,
     "## Retention",
     "The data in this table are deleted automatically. Where it names a setting, you can change the period, and the default is in brackets.",
     renderRetention(dataContracts),

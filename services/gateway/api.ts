@@ -24,6 +24,7 @@ import {
   parseTraceparent,
 } from "./requests/request.ts";
 import { answerOptions } from "./responses/headers.ts";
+import { toProblemResponse } from "./responses/problem.ts";
 import { sendResult, sendStream } from "./responses/respond.ts";
 import {
   type PathGroup,
@@ -31,6 +32,7 @@ import {
   supportsIdempotencyKey,
   takesFile,
 } from "./routes.ts";
+import type { Client, SecurityLog } from "./security-log.ts";
 import { FILE_REQUEST_TIMEOUT_MS, type GatewaySettings } from "./settings.ts";
 import type { StreamHub } from "./streams/hub.ts";
 import {
@@ -46,13 +48,14 @@ export type PathHandler = (req: ApiRequest, res: ServerResponse) => Promise<void
 export interface ApiOptions {
   settings: GatewaySettings;
   limiter: RateLimiter;
+  securityLog: SecurityLog;
   streams: StreamHub;
   overview: OverviewHub;
 }
 
 export function createPathHandler(
   group: PathGroup,
-  { settings, limiter, streams, overview }: ApiOptions,
+  { settings, limiter, securityLog, streams, overview }: ApiOptions,
 ): PathHandler {
   const readers = new Map(
     [...group.byMethod.values()].map((route) => [
@@ -64,23 +67,29 @@ export function createPathHandler(
     ]),
   );
   const allowedMethods = listAllowedMethods(group);
-  const authorizeCaller = async (req: ApiRequest, route: Route): Promise<Caller> => {
-    const { trustProxy, limits } = settings;
-    const clientIp = getClientIp(req.socket.remoteAddress, req.headers, trustProxy);
+  const authorizeCaller = async (
+    req: ApiRequest,
+    route: Route,
+    client: Client,
+  ): Promise<Caller> => {
+    const { limits } = settings;
+    const clientIp = client.ip;
     enforceIpLimits(limiter, settings, route, clientIp);
     const actor = await authenticate(req.headers, route, createAuthenticators(req));
+    Object.assign(client, { userId: actor?.userId, keyId: actor?.keyId });
     if (actor) limiter.countRequest(`user:${actor.userId}`, limits.perAccount);
     enforceRouteLimit(limiter, settings, route, actor?.userId ?? clientIp);
     checkAccess(route.def.access, actor);
     return { actor, clientIp };
   };
-  return async (req, res) => {
-    const method = req.method ?? "GET";
-    if (method === "OPTIONS") return answerOptions(req, res, allowedMethods, settings);
-    const route = findRoute(group, method);
-    const reader = route && readers.get(route);
-    if (!reader) throw new MethodNotAllowedError(method, allowedMethods);
-    const caller = await authorizeCaller(req, route);
+  const handle = async (
+    req: ApiRequest,
+    res: ServerResponse,
+    route: Route,
+    client: Client,
+  ): Promise<void> => {
+    const caller = await authorizeCaller(req, route, client);
+    const reader = readers.get(route) as RouteReader;
     // The headers are checked first, so that an invalid request is rejected before its possibly long body is read.
     const meta = buildCallMeta(req, route, caller);
     const { rawParams, file } = await reader.read(req, res);
@@ -106,6 +115,33 @@ export function createPathHandler(
     const result = await req.$ctx.call(route.action, params, options);
     return respond(req, res, route, params, moveTokenToCookie(req, res, route, result));
   };
+  return async (req, res) => {
+    const method = req.method ?? "GET";
+    if (method === "OPTIONS") return answerOptions(req, res, allowedMethods, settings);
+    const route = findRoute(group, method);
+    if (!route) throw new MethodNotAllowedError(method, allowedMethods);
+    const { remoteAddress } = req.socket;
+    const client: Client = {
+      ip: getClientIp(remoteAddress, req.headers, settings.trustProxy),
+    };
+    const identifyClient = (): Client => ({
+      ...client,
+      userId: req.$ctx.meta.accountId ?? client.userId,
+    });
+    try {
+      await handle(req, res, route, client);
+      securityLog.recordSuccess(route, identifyClient());
+    } catch (error) {
+      const { problem } = toProblemResponse(error, req.$ctx.requestID);
+      securityLog.recordFailure(route, identifyClient(), problem, error);
+      throw error;
+    }
+  };
+}
+
+interface RouteReader {
+  read: ReturnType<typeof createInputReader>;
+  validate: ReturnType<typeof compileParamsValidator>;
 }
 
 function respond(

@@ -28,6 +28,7 @@ import { getOrCreateRequestId } from "./requests/request.ts";
 import { setCommonHeaders } from "./responses/headers.ts";
 import { sendProblem } from "./responses/respond.ts";
 import { API_PREFIX, buildRoutes, groupByPath, toPathPattern } from "./routes.ts";
+import { SecurityLog } from "./security-log.ts";
 import {
   type GatewaySettings,
   KEEP_ALIVE_TIMEOUT_MS,
@@ -44,6 +45,7 @@ interface GatewayService extends Service {
   server: Server;
   gateway: GatewaySettings;
   limiter: RateLimiter;
+  securityLog: SecurityLog;
   inFlight: InFlightRequests;
   streams: StreamHub;
   overview: OverviewHub;
@@ -129,6 +131,7 @@ export default asServiceSchema("api", {
       .database("gateway")
       .collection<CounterDoc>("rate_limits");
     this.limiter = new RateLimiter({ collection, logger: this.logger });
+    this.securityLog = new SecurityLog(broker.getLogger("security"));
     this.streams = createHub(broker, this.logger);
     this.overview = createOverviewHub(broker, this.logger, () => this.inFlight.stopping);
     const { metrics } = broker.backbone;
@@ -153,6 +156,7 @@ export default asServiceSchema("api", {
   async stopped(this: GatewayService) {
     this.stopSampling();
     await drainGateway(this);
+    this.securityLog.flush();
     await this.limiter.stop();
   },
 });
@@ -203,7 +207,7 @@ function beginRequest(
 function buildAliases(
   service: GatewayService,
 ): Record<string, (req: ApiRequest, res: ServerResponse) => Promise<void>> {
-  const { broker, gateway, limiter, inFlight, streams, overview } = service;
+  const { broker, gateway, limiter, securityLog, inFlight, streams, overview } = service;
   const handlers: [string, PathHandler][] = [
     ...buildPages({ broker, isStopping: () => inFlight.stopping }),
   ].map(([path, page]) => [path, createPageHandler(page, gateway) as PathHandler]);
@@ -213,7 +217,13 @@ function buildAliases(
   for (const group of groupByPath(buildRoutes([...contracts, ...omitted]))) {
     handlers.push([
       API_PREFIX + toPathPattern(group.path),
-      createPathHandler(group, { settings: gateway, limiter, streams, overview }),
+      createPathHandler(group, {
+        settings: gateway,
+        limiter,
+        securityLog,
+        streams,
+        overview,
+      }),
     ]);
   }
   return Object.fromEntries(

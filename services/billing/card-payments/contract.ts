@@ -165,7 +165,7 @@ export const paymentActions = {
     access: "user",
     params: byId,
     result: StartedPaymentSchema,
-    rest: command("/payments/{id}/confirm"),
+    rest: { ...command("/payments/{id}/confirm"), sealed: true },
   }),
   createRefund: action({
     summary: "Refund all or part of a payment's remaining amount",

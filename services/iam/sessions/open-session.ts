@@ -4,13 +4,17 @@ import type { UserDoc } from "../model.ts";
 import { sessions } from "../repository.ts";
 import { newSession } from "./sessions.ts";
 
-type Context = Pick<ActionContext<"iam.login">, "clientIp" | "deps" | "now" | "store">;
+type Context = Pick<
+  ActionContext<"iam.login">,
+  "clientIp" | "deps" | "logAccount" | "now" | "store"
+>;
 
 export async function openSession(
-  { clientIp: ip, deps, now, store }: Context,
+  { clientIp: ip, deps, logAccount, now, store }: Context,
   user: UserDoc,
   device?: string,
 ) {
+  logAccount(user._id);
   const { tokens } = await deps.loadSecrets();
   const clientInfo = {
     ...(device !== undefined && { device }),

@@ -9,7 +9,6 @@ import type { EventMeta } from "#backbone";
 import { UnauthenticatedError, UnavailableError } from "#backbone/basics";
 import {
   asActionParams,
-  commandKey,
   createCall,
   createTools,
   isTransient,
@@ -22,31 +21,24 @@ import type { Actor } from "#shared/actor";
 import type { ActionDef } from "#shared/contract";
 import { timeAction } from "#shared/metrics/time-action";
 import { createReads } from "#shared/mongo/reads";
+import { buildIdempotentCommand, type IdempotencyKeyMeta } from "./idempotent-command.ts";
 import type { ActionContext, AnyImplementation, FileInfo } from "./implement.ts";
 import { compileProjection } from "./projection.ts";
 
 /** The contents of Moleculer's `ctx.meta`, which travel with a call. */
-export interface CallMeta {
+export interface CallMeta extends IdempotencyKeyMeta {
   actor?: Actor;
   correlationId?: string;
   traceparent?: string;
   ifMatch?: number;
   clientIp?: string;
   range?: string;
-  /**
-   * The `Idempotency-Key` of a POST request, and the action that it applies to. The action is named so that the key is
-   * not also applied to the other actions that this action calls.
-   */
-  idempotency?: { action: string; key: string };
-  /**
-   * Is used instead of `idempotency` if the response contains a secret. Nodes of earlier releases would store that
-   * secret with the response. They don't know this separate field, so they ignore the key and store nothing.
-   */
-  idempotencyOfSecret?: { action: string; key: string };
   /** Tells the gateway that the result is the stored response of an earlier request with the same idempotency key. */
   idempotencyReplayed?: boolean;
   /** Tells the gateway the name, type and size of the file that the action returns as a stream. */
   file?: FileInfo;
+  /** Tells the gateway whose account a request without an access token, such as a login, was about. */
+  accountId?: string;
 }
 
 export function buildActionSchema(
@@ -63,7 +55,7 @@ export function buildActionSchema(
     ctx: Context<unknown, CallMeta>,
   ): Promise<unknown> => {
     const context = createActionContext(self, service, ctx);
-    const command = buildIdempotentCommand(`${service}.${name}`, def, ctx);
+    const command = await buildIdempotentCommand(`${service}.${name}`, def, ctx);
     // Without an idempotency key, the action simply runs. Its result keeps only the fields that the contract declares.
     if (!command)
       return removeUndeclaredFields(await implementation.run(context as never));
@@ -95,25 +87,6 @@ export function buildActionSchema(
       });
     },
   } as ActionSchema;
-}
-
-function buildIdempotentCommand(
-  action: string,
-  { rest }: ActionDef,
-  { meta, params }: Context<unknown, CallMeta>,
-) {
-  const { actor } = meta;
-  const shownOnce = rest?.shownOnce;
-  const idempotency = shownOnce ? meta.idempotencyOfSecret : meta.idempotency;
-  if (idempotency?.action !== action || !actor) return undefined;
-  return commandKey({
-    actorId: actor.userId,
-    action,
-    key: idempotency.key,
-    params,
-    ...(shownOnce && { shownOnce }),
-    ...(rest?.sealed && { sealed: true }),
-  });
 }
 
 const toUnavailable = (error: unknown): unknown =>
@@ -150,6 +123,9 @@ function createActionContext(
     range: ctx.meta.range,
     sendFile: (info) => {
       ctx.meta.file = info;
+    },
+    logAccount: (userId) => {
+      ctx.meta.accountId = userId;
     },
     store: backbone.store(name as never, cause, ctx),
     reads: createReads(service, ctx),

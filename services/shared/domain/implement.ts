@@ -57,6 +57,8 @@ export interface ActionContext<K extends ActionName> extends Tools<ServiceName<K
   readonly range: string | undefined;
   /** Tells the gateway the name, type and size of the file that the action returns as a stream. */
   readonly sendFile: (info: FileInfo) => void;
+  /** Names the account in the security log's line about this request. Only public actions, such as the login, need it. */
+  readonly logAccount: (userId: string) => void;
   /**
    * Reads documents of the domain's main collection. Its methods throw if the domain's option `reads` names no
    * collection.

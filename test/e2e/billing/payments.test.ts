@@ -54,6 +54,25 @@ it("partial refunds work, and a refund that exceeds the amount left to refund is
   );
 });
 
+it("a repeated confirmation gets the same address for paying, which is not stored in plain text", async () => {
+  const { id } = await till.paymentOf(ann, (await book()).id);
+  const confirm = () =>
+    rest
+      .as(ann)
+      .call("POST", `/payments/${id}/confirm`, {}, { "idempotency-key": "pay-1" });
+  const [first, again] = [await confirm(), await confirm()];
+  expect([again.body, again.headers.get("idempotency-replayed")]).toEqual([
+    first.body,
+    "true",
+  ]);
+  const stored = await world.client
+    .db(`${world.env.DB_PREFIX}_billing`)
+    .collection("idempotency")
+    .find()
+    .toArray();
+  expect(JSON.stringify(stored)).not.toContain(first.body.payUrl);
+});
+
 it("a refund that the bank rejects is listed as failed, and an operator can retry it", async () => {
   const booking = await book();
   const paymentId = await till.payFor(ann, booking.id, CARD.keepsRefunds);

@@ -11,6 +11,7 @@ export const login = implement("iam.login", async (context) => {
   const { deps, params, store, now, clientIp } = context;
   const email = canonicalEmail(params.email);
   const user = await findUserByEmail(store.db, email);
+  if (user) context.logAccount(user._id);
   // The password is checked even if the account does not exist, so that the response time doesn't reveal which
   // addresses have an account.
   let isOutdated = false;

@@ -12,6 +12,7 @@ export const refresh = implement(
     params,
     store,
     now,
+    logAccount,
   }) => {
     const { tokens, keys } = await loadSecrets();
     const nextToken = keys.deriveNextRefreshToken(params.refreshToken);
@@ -22,6 +23,7 @@ export const refresh = implement(
       now,
     );
     if (verdict === "reused") {
+      logAccount(session.userId);
       invalidateActorCache(session.userId);
       throw new RefreshReusedError();
     }
