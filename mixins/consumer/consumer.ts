@@ -34,8 +34,7 @@ import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { describePause, type PauseDoc } from "../installation/pauses.ts";
-import { BatchEnded } from "../mongo/batching/batch.ts";
-import { HandlerTimeoutError, UnavailableError } from "../util/errors/errors.ts";
+import { UnavailableError } from "../util/errors/errors.ts";
 import {
   isInfrastructureFailure,
   isServiceUnavailable,
@@ -43,11 +42,10 @@ import {
   messageOfError,
 } from "../util/errors/failure.ts";
 import type { Worker, WorkerReport } from "../util/process/activity.ts";
-import { runDetached } from "../util/process/async-context.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import { Pause } from "../util/time/pause.ts";
 import { AttemptRunner } from "./attempt-runner.ts";
-import { BatchBackoff } from "./batching/batch-backoff.ts";
+import { BatchScheduler } from "./batching/batch-scheduler.ts";
 import { ConsumerMeter } from "./consumer-meter.ts";
 import { createForeignEventFilter } from "./foreign-events.ts";
 import {
@@ -58,12 +56,6 @@ import {
 } from "./handler.ts";
 import { buildHeartbeatReport } from "./heartbeat-report.ts";
 import { MongoOutage } from "./mongo-outage.ts";
-import {
-  type BatchLimits,
-  type BatchPlan,
-  computeLingerMs,
-  takeNextBatch,
-} from "./next-batch.ts";
 import { probeInbox } from "./probe-inbox.ts";
 import { RetryRouter } from "./retry-router.ts";
 import { isForOtherRelease } from "./skipped-events.ts";
@@ -76,20 +68,8 @@ export interface ConsumerOptions {
   tools: Tools<string>;
 }
 
-const LIMITS: BatchLimits = {
-  maxBatchSize: 64,
-  maxSharedBatches: 2,
-  minParallelBatchSize: 32,
-  maxSingles: 32,
-};
-const UNBATCHED_LIMITS: BatchLimits = { ...LIMITS, maxBatchSize: 1, maxSharedBatches: 1 };
 /** How long `stop` waits for running handlers before it aborts their transactions. */
 const DRAIN_TIMEOUT_MS = 10_000;
-/**
- * A transaction that runs longer than this counts as slow. It then stops counting towards the limit of concurrent
- * batches, so that other messages can start.
- */
-const SLOW_TRANSACTION_MS = 1_000;
 /**
  * How many seconds a service that handles events in order waits before it retries a message after an internal error,
  * such as a failure to record the attempt.
@@ -104,19 +84,14 @@ export class Consumer implements Worker {
   readonly #context: Required<ConsumerContext>;
   readonly #handlerCache = new Map<string, EventHandler | undefined>();
   readonly #isOtherTeamsEvent: UnknownTypeFilter;
-  #buffer: WorkItem[] = [];
+  readonly #scheduler: BatchScheduler;
   /**
    * The number of running tasks, such as transactions and the dead-lettering of invalid messages. `stop` waits for
    * them.
    */
   #activeTasks = 0;
-  #runningBatches: readonly BatchPlan<WorkItem>[] = [];
-  #dispatchImmediate: NodeJS.Immediate | undefined;
-  #dispatchTimer: NodeJS.Timeout | undefined;
-  readonly #onSlotAvailable = (isOverdue: boolean): void => this.#dispatch(isOverdue);
   /** Detects MongoDB outages while the consumer runs. It is undefined while the consumer is stopped. */
   #outage: MongoOutage | undefined;
-  readonly #backoff = new BatchBackoff();
   readonly #waitForIdle = new Pause();
   #stopSampling: (() => void) | undefined;
   readonly #meter: ConsumerMeter;
@@ -149,7 +124,18 @@ export class Consumer implements Worker {
       meter: this.#meter,
       ack: (delivery) => this.#subscription.ack(delivery),
       isOrdered: this.#isOrdered,
-      delayInMemory: (item, seconds) => this.#delayInMemory(item, seconds),
+      delayInMemory: (item, seconds) => this.#scheduler.delay(item, seconds),
+    });
+    this.#scheduler = new BatchScheduler({
+      backbone,
+      meter: this.#meter,
+      isOrdered: this.#isOrdered,
+      mayStart: () => this.state === "running" && !this.#operatorPause,
+      isLive: (item) => this.#isLive(item),
+      isOutage: (error) => this.#isOutage(error),
+      track: (task) => this.#track(task),
+      runBatch: (items) => this.#attemptRunner.runBatch(items),
+      runSingle: (item) => this.#runSingle(item),
     });
     this.#subscription = new Subscription({
       connection: consumerConnection,
@@ -176,7 +162,7 @@ export class Consumer implements Worker {
     this.#outage = this.#watchForOutages();
     this.#options.backbone.activity.workers.add(this);
     this.#stopSampling = this.#options.backbone.metrics.sample(() =>
-      this.#meter.sample(this.#buffer, this.state === "paused"),
+      this.#meter.sample(this.#scheduler.buffer, this.state === "paused"),
     );
     this.#publisher.start();
     this.#operatorPause = this.#options.backbone.pauses.find(this.#options);
@@ -189,18 +175,18 @@ export class Consumer implements Worker {
     this.#outage?.stop();
     this.#outage = undefined;
     this.#options.backbone.activity.workers.delete(this);
-    clearTimeout(this.#dispatchTimer);
+    this.#scheduler.stop();
     this.#stopSampling?.();
     if (!this.#isOrdered) {
       await this.#subscription.pause();
-      for (const { delivery } of this.#buffer.splice(0))
+      for (const { delivery } of this.#scheduler.takeAll())
         this.#subscription.giveBack(delivery);
     }
     if (this.#activeTasks > 0) await this.#waitForIdle.wait(DRAIN_TIMEOUT_MS);
     for (const transaction of this.#context.running)
       transaction.abort(new UnavailableError("The consumer has stopped."));
     await this.#subscription.close();
-    this.#buffer = [];
+    this.#scheduler.takeAll();
     await this.#publisher.stop();
   }
 
@@ -223,21 +209,21 @@ export class Consumer implements Worker {
       void this.#subscription.pause().then(() => backbone.reports.beat());
     // A service that handles events in order stays subscribed while it holds messages, so that no other node gets the
     // later messages first.
-    else if (this.#buffer.length + this.#activeTasks === 0)
+    else if (this.#scheduler.buffer.length + this.#activeTasks === 0)
       void this.#subscription.close();
   }
 
   #subscribe(): void {
     if (this.#operatorPause || this.state !== "running") return;
-    this.#subscription.resume(this.#prefetch());
-    this.#dispatch();
+    this.#subscription.resume(this.#options.backbone.settings.prefetch);
+    this.#scheduler.dispatch();
   }
 
   /** Describes what the consumer is working on, or returns undefined if it is idle. */
   busy(): string | undefined {
     const { service } = this.#options;
     if (this.state === "paused") return `${service} has paused for an outage`;
-    const types = this.#runningBatches.flatMap(({ items }) =>
+    const types = this.#scheduler.runningBatches.flatMap(({ items }) =>
       items.map(({ event }) => event.eventType),
     );
     return this.#activeTasks > 0
@@ -250,7 +236,7 @@ export class Consumer implements Worker {
     const queue = this.#options.backbone.settings.queues.main(this.#options.service);
     if (this.#operatorPause) {
       const [queueDepth] = await queueDepths(this.#options.backbone.connection, [queue]);
-      const count = (queueDepth?.messages ?? 0) + this.#buffer.length;
+      const count = (queueDepth?.messages ?? 0) + this.#scheduler.buffer.length;
       if (!this.#operatorPause) return `${queue} was just resumed`;
       return count > 0
         ? `${describePause(this.#operatorPause)}; messages wait in ${queue}: ${count}`
@@ -259,7 +245,7 @@ export class Consumer implements Worker {
     const depth = await this.#subscription.depth();
     if (depth === undefined) return `${queue} has no subscription`;
     if (Number.isNaN(depth)) return `${queue} does not answer`;
-    const count = depth + this.#buffer.length;
+    const count = depth + this.#scheduler.buffer.length;
     return count > 0 ? `messages wait in ${queue}: ${count}` : undefined;
   }
 
@@ -268,17 +254,17 @@ export class Consumer implements Worker {
       consumer: this.#options.service,
       isPaused: this.state === "paused",
       ...this.#meter.report(),
-      ...buildHeartbeatReport(this.#buffer, this.#runningBatches, performance.now()),
+      ...buildHeartbeatReport(
+        this.#scheduler.buffer,
+        this.#scheduler.runningBatches,
+        performance.now(),
+      ),
     };
   }
 
   /** Starts the buffered messages now, without waiting for a larger batch. */
   hurry(): void {
-    this.#dispatch(true, false);
-  }
-
-  #prefetch(): number {
-    return this.#options.backbone.settings.prefetch;
+    this.#scheduler.dispatch(true, false);
   }
 
   #receive(delivery: Delivery): void {
@@ -319,12 +305,7 @@ export class Consumer implements Worker {
       state,
       receivedAt,
     };
-    this.#buffer.push(item);
-    // Processing starts after `setImmediate`, so that messages from the same socket read can share a transaction.
-    this.#dispatchImmediate ??= setImmediate(() => {
-      this.#dispatchImmediate = undefined;
-      this.#dispatch();
-    });
+    this.#scheduler.add(item);
   }
 
   /**
@@ -354,55 +335,6 @@ export class Consumer implements Worker {
     return handler && acceptsEvent(handler, event) ? handler : undefined;
   }
 
-  /**
-   * Starts transactions for the buffered messages. The services of a node share a limited number of transaction slots.
-   * @param isOverdue true if this consumer has waited too long for a slot. Its first transaction then starts even if
-   * all slots are taken.
-   * @param mayWaitForBatch if false, messages don't wait for a larger batch
-   */
-  #dispatch(isOverdue = false, mayWaitForBatch = true): void {
-    const { slots, settings } = this.#options.backbone;
-    const limits = settings.plain ? UNBATCHED_LIMITS : LIMITS;
-    // RabbitMQ delivers at most `prefetch` unacknowledged messages, so a larger batch would never fill.
-    const fullBatchSize = Math.min(limits.maxBatchSize, this.#prefetch());
-    while (this.state === "running" && !this.#operatorPause && this.#buffer.length > 0) {
-      const now = performance.now();
-      const lingerMs = computeLingerMs(this.#buffer, fullBatchSize, now);
-      if (mayWaitForBatch && lingerMs > 0) return this.#dispatchAfter(lingerMs);
-      const areSlotsTaken =
-        slots.taken &&
-        !isOverdue &&
-        !this.#buffer.some(({ handler }) => handler?.interactive);
-      const plan = takeNextBatch(this.#buffer, this.#runningBatches, limits, {
-        taken: areSlotsTaken,
-        now,
-        isOrdered: this.#isOrdered,
-        backoff: this.#backoff,
-      });
-      if (!plan) {
-        // Nothing can start now. This method runs again when a transaction ends, a slot becomes free, or a delayed
-        // message is due.
-        if (areSlotsTaken) slots.wait(this.#onSlotAvailable);
-        return this.#dispatchWhenDue(now);
-      }
-      isOverdue = false;
-      this.#runningBatches = [...this.#runningBatches, plan];
-      void runDetached(() => this.#track(() => this.#runPlan(plan)));
-    }
-  }
-
-  #dispatchWhenDue(now: number): void {
-    const waits = this.#buffer.flatMap(({ dueAt = 0 }) =>
-      dueAt > now ? dueAt - now : [],
-    );
-    if (waits.length > 0) this.#dispatchAfter(Math.min(...waits));
-  }
-
-  #dispatchAfter(ms: number): void {
-    clearTimeout(this.#dispatchTimer);
-    this.#dispatchTimer = setTimeout(() => this.#dispatch(), ms);
-  }
-
   async #track(run: () => Promise<void>): Promise<void> {
     this.#activeTasks++;
     try {
@@ -412,45 +344,8 @@ export class Consumer implements Worker {
     } finally {
       this.#activeTasks--;
       if (this.#activeTasks === 0) this.#waitForIdle.wake();
-      this.#dispatch();
+      this.#scheduler.dispatch();
     }
-  }
-
-  async #runPlan(plan: BatchPlan<WorkItem>): Promise<void> {
-    let releaseSlot =
-      plan.kind === "shared" ? this.#options.backbone.slots.begin() : undefined;
-    const slowTimer = setTimeout(() => {
-      plan.kind = "single";
-      releaseSlot?.();
-      releaseSlot = undefined;
-      this.#dispatch();
-    }, SLOW_TRANSACTION_MS);
-    try {
-      await this.#runBatch(plan.items);
-    } finally {
-      clearTimeout(slowTimer);
-      this.#runningBatches = this.#runningBatches.filter(
-        (runningPlan) => runningPlan !== plan,
-      );
-      releaseSlot?.();
-    }
-  }
-
-  async #runBatch(items: readonly WorkItem[]): Promise<void> {
-    let remainingItems: readonly WorkItem[] = items.filter((item) => this.#isLive(item));
-    try {
-      while (remainingItems.length > 1)
-        remainingItems = await this.#attemptRunner.runBatch(remainingItems);
-    } catch (error) {
-      if (error instanceof BatchEnded) this.#backoff.ended(error);
-      else if (!(await this.#isOutage(error))) {
-        this.#meter.counts.fallbacks++;
-        for (const item of remainingItems) item.splitReason = toSplitReason(error);
-      }
-      return this.#returnToBuffer(remainingItems);
-    }
-    this.#backoff.committed();
-    for (const item of remainingItems) await this.#runSingle(item);
   }
 
   async #runSingle(item: WorkItem): Promise<void> {
@@ -464,7 +359,7 @@ export class Consumer implements Worker {
       );
     } catch (error) {
       this.#logInternalError(error);
-      if (this.#isOrdered) this.#delayInMemory(item, DELAY_AFTER_INTERNAL_ERROR_S);
+      if (this.#isOrdered) this.#scheduler.delay(item, DELAY_AFTER_INTERNAL_ERROR_S);
       // The rejected message is requeued. RabbitMQ dead-letters it when it reaches the queue's delivery limit.
       else this.#subscription.reject(item.delivery);
     }
@@ -478,23 +373,13 @@ export class Consumer implements Worker {
   async #waitIfTransient(error: unknown, item: WorkItem): Promise<void> {
     if (!isTransient(error)) throw error;
     if ((await this.#isOutage(error)) || this.state === "stopped")
-      this.#delayInMemory(item, 0);
+      this.#scheduler.delay(item, 0);
     else if (this.#isLive(item)) await this.#attemptRunner.postpone(item, error);
   }
 
   async #isOutage(error: unknown): Promise<boolean> {
     const mayBeMongo = isInfrastructureFailure(error) && !isServiceUnavailable(error);
     return mayBeMongo && (await this.#outage?.check()) === true;
-  }
-
-  #delayInMemory(item: WorkItem, seconds: number): void {
-    item.dueAt = performance.now() + seconds * 1000;
-    this.#returnToBuffer([item]);
-  }
-
-  /** Puts messages back at the front of the buffer, so that they stay ahead of later events about the same entity. */
-  #returnToBuffer(items: readonly WorkItem[]): void {
-    this.#buffer.unshift(...items.filter((item) => this.#isLive(item)));
   }
 
   #isLive({ delivery }: WorkItem): boolean {
@@ -542,15 +427,10 @@ export class Consumer implements Worker {
 
   #onChannelLost(): void {
     // The buffer is dropped, because RabbitMQ requeues all unacknowledged messages of a closed channel.
-    this.#buffer = [];
+    this.#scheduler.takeAll();
     // If an operator has paused this consumer, close the subscription so that it does not resubscribe. Otherwise it
     // would receive the messages again without handling them, and RabbitMQ would requeue them at every consumer
     // timeout.
     if (this.#operatorPause) void this.#subscription.close();
   }
-}
-
-function toSplitReason(error: unknown): NonNullable<WorkItem["splitReason"]> {
-  if (error instanceof HandlerTimeoutError) return "timed out";
-  return isServiceUnavailable(error) ? "unavailable" : "failed";
 }

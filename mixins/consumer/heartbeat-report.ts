@@ -3,8 +3,8 @@
  * once per heartbeat, so it costs nothing per message.
  */
 import type { ConsumerReport } from "../util/process/activity.ts";
+import type { BatchPlan } from "./batching/next-batch.ts";
 import { HANDLER_TIMEOUT_MS } from "./handler-timeout.ts";
-import type { BatchPlan } from "./next-batch.ts";
 import type { WorkItem } from "./work-item.ts";
 
 /**

@@ -6,8 +6,8 @@ import type { Delivery } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
 import type { Span } from "../telemetry/span.ts";
+import type { Candidate } from "./batching/next-batch.ts";
 import type { EventHandler } from "./handler.ts";
-import type { Candidate } from "./next-batch.ts";
 
 /** A delivered message, with its decoded event and its handler. */
 export interface WorkItem extends Candidate {

@@ -7,15 +7,15 @@ import { deadLetterQueueName, HEADER, mainQueueName } from "#backbone/operations
 import { readDeliveryState } from "../../mixins/amqp/delivery.ts";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
 import { RETRY_DELAYS_S, retryQueueName } from "../../mixins/amqp/names.ts";
-import type {
-  DeliveryStep,
-  DeliverySteps,
-} from "../../mixins/consumer/delivery-steps.ts";
 import {
   type BatchPlan,
   type Candidate,
   takeNextBatch,
-} from "../../mixins/consumer/next-batch.ts";
+} from "../../mixins/consumer/batching/next-batch.ts";
+import type {
+  DeliveryStep,
+  DeliverySteps,
+} from "../../mixins/consumer/delivery-steps.ts";
 import type { QueuedMessage } from "./broker.ts";
 import { parseEventKind } from "./events.ts";
 import { Violation } from "./invariant-checker.ts";

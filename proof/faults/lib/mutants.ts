@@ -31,7 +31,7 @@ export const mutants: readonly Mutant[] = [
       },
       // Routes single messages through the batch path too.
       {
-        file: "mixins/consumer/consumer.ts",
+        file: "mixins/consumer/batching/batch-scheduler.ts",
         find: "while (remainingItems.length > 1)",
         replace: "while (remainingItems.length > 0)",
       },
@@ -160,7 +160,7 @@ export const mutants: readonly Mutant[] = [
     what: "An ordered service handles later events of an aggregate while an earlier one waits.",
     edits: [
       {
-        file: "mixins/consumer/next-batch.ts",
+        file: "mixins/consumer/batching/next-batch.ts",
         find: "if (mustWait(item)) blockedAggregates.add(aggregate);",
         replace: "if (mustWait(item)) continue;",
       },

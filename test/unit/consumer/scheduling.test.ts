@@ -5,7 +5,6 @@ import fc from "fast-check";
 import type { EventHandler, Handlers } from "#backbone";
 import { backOff } from "#backbone/basics";
 import { matches } from "#backbone/support";
-import { findHandler } from "../../../mixins/consumer/handler.ts";
 import {
   type BatchPlan,
   type Candidate,
@@ -13,7 +12,8 @@ import {
   NO_HANDLER_LINGER_MS,
   SUSPECT_AFTER_DELIVERIES,
   takeNextBatch,
-} from "../../../mixins/consumer/next-batch.ts";
+} from "../../../mixins/consumer/batching/next-batch.ts";
+import { findHandler } from "../../../mixins/consumer/handler.ts";
 import {
   MAX_ATTEMPTS,
   mayWaitForOutage,

@@ -3,9 +3,9 @@
  * The functions do no I/O, and their only side effect is to remove the selected messages from the buffer.
  */
 
-import { HandlerTimeoutError } from "../util/errors/errors.ts";
-import { BatchBackoff } from "./batching/batch-backoff.ts";
-import type { EventHandler } from "./handler.ts";
+import { HandlerTimeoutError } from "../../util/errors/errors.ts";
+import type { EventHandler } from "../handler.ts";
+import { BatchBackoff } from "./batch-backoff.ts";
 
 /**
  * A message that was delivered this often without an ack is suspected of crashing the process, and is then handled in
