@@ -13,10 +13,7 @@ import type { CallbackRun } from "../mongo/run.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { isWriteConflict } from "../util/errors/failure.ts";
 
-/**
- * The databases whose lock collection has been set up. It is set up at the first lock, so an application that never
- * locks may use the collection's name itself.
- */
+/** The databases whose lock collection has been set up. */
 const preparedDatabases = new WeakSet<Db>();
 
 export function lock(run: CallbackRun, db: Db, key: unknown): Promise<unknown> {
@@ -68,7 +65,7 @@ function writeLockDocument(
  * Checks that the lock collection does not belong to the application, and creates its TTL index. If that index exists,
  * the collection is known to be the library's, and its documents are not read.
  */
-async function prepareLockCollection(db: Db): Promise<void> {
+export async function prepareLockCollection(db: Db): Promise<void> {
   const locks = libraryCollection(db, LOCKS);
   await rejectNameCollisions(db, { [LOCKS]: withoutField("lockedAt") }, async () =>
     (await locks.indexes()).some(

@@ -12,12 +12,14 @@ import { INBOX } from "../idempotency/inbox.ts";
 import { FAILED_JOBS } from "../jobs/failed-jobs.ts";
 import { moveFailedJobs } from "../jobs/upgrade.ts";
 import { dropIndexes } from "../mongo/drop-indexes.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
 import { makeIndexes, toTtlSeconds } from "../mongo/make-indexes.ts";
 import { rejectNameCollisions, withoutField } from "../mongo/name-collisions.ts";
 import type { Doc } from "../mongo/session-collection.ts";
 import type { Retention } from "../options.ts";
+import { DELAYED_EVENTS } from "../outbox/delayed-events.ts";
 import { ERASED } from "../outbox/erased-people.ts";
+import { prepareLockCollection } from "../outbox/lock.ts";
 import { migrateOldRows } from "../outbox/migrate-old-rows.ts";
 import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
@@ -135,6 +137,13 @@ export async function ensureBackboneIndexes(
     ]),
     makeIndexes(libraryCollection(db, DEAD_LETTER_AUDIT), [
       { key: { deadLetterId: 1, at: 1 } },
+    ]),
+    // These collections are created now, because a transaction conflicts with the creation of a collection that it
+    // uses. Errors are ignored, because an application that uses neither locks nor delayed events may own the names.
+    // Otherwise its first `tx.lock` or delayed event reports the error.
+    Promise.allSettled([
+      prepareLockCollection(db),
+      db.createCollection(toPrefixedName(db, DELAYED_EVENTS)),
     ]),
   ]);
   await Promise.all(

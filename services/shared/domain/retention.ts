@@ -49,10 +49,7 @@ export const BACKBONE_RETENTION: Readonly<Record<string, Expiring>> = {
   [IDEMPOTENCY]: { what: "responses stored for repeated requests", period: "1 day" },
 };
 
-/**
- * The retention rule for the collection in which `tx.lock` records its locks. The rule is kept apart from
- * BACKBONE_RETENTION, because this collection exists only in databases where a transaction has taken a lock.
- */
+/** The retention rule for the collection in which `tx.lock` records its locks. */
 const LOCKS_RETENTION = { [LOCKS]: { what: "hashes of locked keys", period: "1 hour" } };
 
 type Counts = Pick<RetentionReport, "documents" | "oldestAt" | "goes">;

@@ -314,5 +314,28 @@ it("a node takes its first lock without reading from the `locks` collection", as
   expect(read).not.toContain("backbone.locks");
 });
 
+it("the first lock in a database succeeds with retry: false, also after a read", async () => {
+  const node = await ground.start([{ name: "club", mixins: [outboxMixin()] }], {
+    amqpUrl: false,
+  });
+  const book = (tx) => takeSeat(tx, "yoga", { checksFirst: true });
+  await node.getLocalService("club").transaction(null, book, { retry: false });
+  await node.stop();
+  expect(await ground.all("club", "seats")).toHaveLength(1);
+});
+
+it("an application that owns the name of the lock collection starts, and only tx.lock fails", async () => {
+  const db = ground.client.db(ground.options.database("doors"));
+  await db.collection("backbone.locks").insertOne({ door: "front" });
+  const node = await ground.start([{ name: "doors", mixins: [outboxMixin()] }], {
+    amqpUrl: false,
+  });
+  await expect(
+    node.getLocalService("doors").transaction(null, (tx) => tx.lock("front")),
+  ).rejects.toThrow("collectionPrefix");
+  await node.stop();
+  expect(await db.collection("backbone.locks").indexes()).toHaveLength(1);
+});
+
 it("rejects a lock whose key is null", () =>
   expect(transaction((tx) => tx.lock(null))).rejects.toThrow("needs a text"));
