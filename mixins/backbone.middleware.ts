@@ -138,7 +138,7 @@ async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void
   await waitForMongo(client, broker.getLogger("MONGO"), signal);
   await startStep(broker, () => joinInstallation(broker.backbone));
   // Aborts the transactions that a crashed process has left open, because they would block jobs and requests.
-  await abortOrphanedTransactions(client);
+  await abortOrphanedTransactions(client, broker.getLogger("MONGO"));
   if (settings.hasAmqp) {
     for (const amqpConnection of [connection, consumerConnection]) {
       signal.throwIfAborted();

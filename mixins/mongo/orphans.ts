@@ -4,6 +4,8 @@
  * that long. A MongoDB user needs no extra privilege to list and kill its own sessions.
  */
 import type { MongoClient } from "mongodb";
+import type { Logger } from "../contracts/tools.ts";
+import { isUnauthorized, messageOfError } from "../util/errors/failure.ts";
 import { DRIVER_NAME } from "./client.ts";
 
 /** The minimum time between two searches for orphaned transactions. */
@@ -41,13 +43,20 @@ export function selectOrphanedSessions(
 }
 
 const lastCheckTimes = new WeakMap<MongoClient, number>();
+/** The logger of each client that has not reported a missing privilege yet. */
+const loggers = new WeakMap<MongoClient, Logger>();
 
 /**
  * Aborts the open transactions of crashed processes, and returns their number. It does nothing within 250 ms of its
  * last search, and never rejects. If the MongoDB user may not see or kill those sessions, they stay open until
  * MongoDB's own time limit.
+ * @param logger gets one warning if this or a later search with the client lacks a privilege
  */
-export async function abortOrphanedTransactions(client: MongoClient): Promise<number> {
+export async function abortOrphanedTransactions(
+  client: MongoClient,
+  logger?: Logger,
+): Promise<number> {
+  if (logger) loggers.set(client, logger);
   const now = performance.now();
   if (
     now - (lastCheckTimes.get(client) ?? Number.NEGATIVE_INFINITY) <
@@ -77,7 +86,15 @@ export async function abortOrphanedTransactions(client: MongoClient): Promise<nu
     const orphans = selectOrphanedSessions(operations);
     if (orphans.length > 0) await admin.command({ killSessions: orphans });
     return orphans.length;
-  } catch {
+  } catch (error) {
+    // Other errors are not logged, because the caller's own commands report an outage of MongoDB.
+    if (!isUnauthorized(error)) return 0;
+    loggers
+      .get(client)
+      ?.warn(
+        `The transactions of a crashed node can't be aborted, so they may block their documents for a minute: ${messageOfError(error)}. Remedy: allow the MongoDB user $currentOp and killSessions for its own sessions.`,
+      );
+    loggers.delete(client);
     return 0;
   }
 }

@@ -1,6 +1,7 @@
 /** Tests starting and stopping a broker while MongoDB or RabbitMQ is unavailable. */
 import { once } from "node:events";
 import { connect, createServer } from "node:net";
+import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { backbone, jobsMixin, untilDone } from "#backbone";
 import { EventConnection } from "#backbone/operations";
@@ -8,6 +9,7 @@ import { withFailCommand } from "#harness/fail-point";
 import { TcpProxy } from "#harness/proxy";
 import { waitFor } from "#harness/waits";
 import { claimPort } from "../../../cli/system/ports.ts";
+import { abortOrphanedTransactions } from "../../../mixins/mongo/orphans.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
@@ -121,4 +123,33 @@ describe("stopping a RabbitMQ connection", () => {
     await connection.stop();
     await expect(closed).resolves.toEqual([]);
   });
+});
+
+it("a missing privilege to find a crashed node's transactions is logged once, and an outage is not", async () => {
+  const log = [];
+  const listener = { newLogEntry: (level, [text]) => log.push(`${level}: ${text}`) };
+  const middlewares = [backbone({ ...ground.options, amqpUrl: false }), listener];
+  const broker = ground.create({}, { middlewares });
+  const failSearches = (errorCode, times, work) =>
+    withFailCommand(
+      ground.client,
+      { times },
+      {
+        failCommands: ["aggregate"],
+        namespace: "admin.$cmd.aggregate",
+        errorCode,
+        appName: broker.nodeID,
+      },
+      work,
+    );
+  // The pause lets the minimum time between two searches pass.
+  const search = () =>
+    delay(300).then(() => abortOrphanedTransactions(broker.backbone.client));
+  const findWarnings = () => log.filter((line) => /^warn: .*killSessions/.test(line));
+  const [TIME_LIMIT_EXCEEDED, UNAUTHORIZED] = [50, 13];
+  await failSearches(TIME_LIMIT_EXCEEDED, 1, () => broker.start());
+  expect(findWarnings()).toEqual([]);
+  await failSearches(UNAUTHORIZED, 2, () => search().then(search));
+  await broker.stop();
+  expect(findWarnings()).toHaveLength(1);
 });
