@@ -53,11 +53,6 @@ export class OperationQueue {
    * and so may throw its own error instead.
    */
   failure: { readonly error: unknown; readonly wasTold: boolean } | undefined;
-  /**
-   * Whether the transaction's callback has received an error that does not abort the transaction, such as an invalid
-   * argument. The callback may have caught that error.
-   */
-  hasHarmlessError = false;
   readonly #pending = new Set<Operation<unknown>>();
   readonly #tracked = new Set<Promise<unknown>>();
   readonly #writes: WriteBuffer;
@@ -86,8 +81,7 @@ export class OperationQueue {
           // callback catches the error.
           const isHarmless =
             reachedCallback && error instanceof MongoInvalidArgumentError;
-          if (isHarmless) this.hasHarmlessError = true;
-          else this.failStep(error, reachedCallback);
+          if (!isHarmless) this.failStep(error, reachedCallback);
           operation.markHandled();
           reject(error);
         }

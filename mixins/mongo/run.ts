@@ -7,6 +7,7 @@ import type { ClientSession, Collection, Document } from "mongodb";
 import { TransactionEndedError } from "../util/errors/errors.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { BatchEnded, type DocumentIds } from "./batching/batch.ts";
+import { watchInsert } from "./batching/second-run.ts";
 import type { Write } from "./batching/write.ts";
 import { DeferralFailed, listWrittenIds } from "./batching/write-buffer.ts";
 import { deepCopy } from "./deep-copy.ts";
@@ -108,16 +109,22 @@ export class CallbackRun {
    */
   lendSession(usesQueue = false): ClientSession {
     const { attempt } = this;
+    const { queue, writes } = attempt;
     this.assertOpen();
-    const bufferedDb = attempt.writes.stopDeferring();
-    if (bufferedDb && usesQueue) attempt.flush();
+    writes.mayDefer = false;
+    if (writes.hasDeferred && usesQueue) {
+      writes.disableDeferring();
+      attempt.flush();
+    }
     attempt.isWriteOnly = false;
     attempt.batch?.writeAnything();
     attempt.preloaded = undefined;
-    if (bufferedDb && !usesQueue) {
+    // A command on the raw session would overtake an insert that is buffered, or that is still on its way to MongoDB.
+    if (!usesQueue && (writes.hasDeferred || (writes.isSpeculative && !queue.failure))) {
+      const databaseName = writes.disableDeferring();
       warnOnce(
         "BACKBONE_FUNCTION_REPEATED",
-        `The function of a transaction on ${bufferedDb.databaseName} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
+        `The function of a transaction on ${databaseName} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
       );
       throw attempt.abort(new DeferralFailed());
     }
@@ -152,16 +159,18 @@ export class CallbackRun {
   /**
    * Buffers an insert that the transaction's callback awaits, and returns the result that the insert will have if it
    * succeeds. Documents without an `_id` get one, as with the driver.
-   * @returns undefined if the insert can't be buffered, and must be sent immediately
+   * @param send sends the insert immediately. It is called if the insert can't be buffered
    */
   defer<T>(
     collection: Collection,
     method: "insertOne" | "insertMany",
     documents: readonly Document[],
     toResult: () => T,
-  ): Promise<T> | undefined {
+    send: () => Promise<T>,
+  ): Promise<T> {
     const { client, queue, writes } = this.attempt;
-    if (!this.#isOpen || !writes.admitDeferred(collection, documents)) return undefined;
+    if (!this.#isOpen || !writes.admitDeferred(collection, documents))
+      return watchInsert(this.attempt, documents, send());
     for (const document of documents) {
       const hasGeneratedId = document._id == null;
       document._id ??= client.options.pkFactory.createPk();

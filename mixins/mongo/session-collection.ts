@@ -79,13 +79,20 @@ export class SessionCollection<T extends Document> {
 
   insertOne(document: T): Promise<InsertOneResult<T>> {
     const toResult = () => ({ acknowledged: true, insertedId: document._id });
-    return (
-      this.#run?.defer(this.#collection as never, "insertOne", [document], toResult) ??
+    const send = () =>
       this.#collection.insertOne(
         document as OptionalUnlessRequiredId<T>,
         this.#withSession(),
-      )
-    );
+      );
+    return this.#run
+      ? this.#run.defer(
+          this.#collection as never,
+          "insertOne",
+          [document],
+          toResult,
+          send,
+        )
+      : send();
   }
   insertMany(documents: T[], options?: BulkWriteOptions): Promise<InsertManyResult<T>> {
     const toResult = () => ({
@@ -93,14 +100,20 @@ export class SessionCollection<T extends Document> {
       insertedCount: documents.length,
       insertedIds: { ...documents.map(({ _id }) => _id) },
     });
-    return (
-      (!options &&
-        this.#run?.defer(this.#collection as never, "insertMany", documents, toResult)) ||
+    const send = () =>
       this.#collection.insertMany(
         documents as OptionalUnlessRequiredId<T>[],
         this.#withSession(options),
-      )
-    );
+      );
+    return this.#run && !options
+      ? this.#run.defer(
+          this.#collection as never,
+          "insertMany",
+          documents,
+          toResult,
+          send,
+        )
+      : send();
   }
   /**
    * Inserts the documents whose `_id` does not exist yet, and leaves existing documents unchanged.

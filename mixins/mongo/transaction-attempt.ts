@@ -70,6 +70,11 @@ export class TransactionAttempt {
    * started with input that an earlier attempt had changed.
    */
   mustRepeat = false;
+  /**
+   * Whether the driver has rejected an insert that the previous attempt would have buffered, without aborting the
+   * transaction. The callback may catch that error and commit.
+   */
+  hasHarmlessInsertError = false;
   /** Whether nested transactions have waited for each other's locks. */
   hasDeadlock = false;
   /**
@@ -103,7 +108,7 @@ export class TransactionAttempt {
    * without the rows before it.
    */
   get onlyDeliversError(): boolean {
-    return this.mode.failedBefore !== undefined && !this.queue.hasHarmlessError;
+    return this.mode.failedBefore !== undefined && !this.hasHarmlessInsertError;
   }
 
   /** Moves the buffered writes into the operation queue, without waiting until they are sent. */

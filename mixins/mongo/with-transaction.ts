@@ -12,13 +12,14 @@ import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { type CrashPoint, crashPoint } from "../util/process/crash-point.ts";
 import { abortable } from "../util/time/abortable.ts";
 import {
-  DeferralFailed,
-  type SendWrites,
-  warnOfRetryAfterDuplicate,
-} from "./batching/write-buffer.ts";
+  chooseError,
+  planSecondRun,
+  sendBeforeThrowing,
+  warnOfCommitAfterDuplicate,
+} from "./batching/second-run.ts";
+import type { SendWrites } from "./batching/write-buffer.ts";
 import { TRANSACTION_OPTIONS } from "./client.ts";
 import { commit, isTransientTransactionError } from "./commit.ts";
-import { RolledBack } from "./guard-session.ts";
 import { abortOrphanedTransactions } from "./orphans.ts";
 import { CallbackRun } from "./run.ts";
 import { getScope, registerRun, runInScope } from "./scope.ts";
@@ -97,7 +98,7 @@ export async function withTransaction<R>(
     try {
       return await runAttempt(attempt, work, options);
     } catch (attemptError) {
-      const nextMode = planImmediateRetry(attempt, attemptError, mode);
+      const nextMode = planImmediateRetry(attempt, attemptError);
       if (nextMode) {
         mode = nextMode;
         continue;
@@ -144,33 +145,18 @@ function runTwice<R>(
 
 /**
  * Returns the settings for the next attempt if the transaction's callback must run again immediately, such as after a
- * failed buffered insert. Otherwise it returns undefined.
+ * deadlock. Otherwise it returns undefined.
  */
 function planImmediateRetry(
   attempt: TransactionAttempt,
   attemptError: unknown,
-  mode: AttemptMode,
 ): AttemptMode | undefined {
-  const nextMode = {
-    ...mode,
-    mayDefer: false,
-    hasOneLine: mode.hasOneLine || attempt.hasDeadlock,
-  };
-  if (attempt.mustRepeat) return nextMode;
-  if (!(attemptError instanceof DeferralFailed && mode.mayDefer)) return undefined;
-  if ("cause" in attemptError) return { ...nextMode, failedBefore: attemptError };
-  return { ...nextMode, duplicate: attemptError.duplicate };
+  const { mode, mustRepeat, hasDeadlock } = attempt;
+  const nextMode = mustRepeat
+    ? { ...mode, mayDefer: false }
+    : planSecondRun(mode, attemptError);
+  return nextMode && { ...nextMode, hasOneLine: mode.hasOneLine || hasDeadlock };
 }
-
-/**
- * Returns the error for the caller. That is normally the error of this attempt. But if the attempt was only meant to
- * reproduce an earlier attempt's error, and the transaction's callback has not thrown, the earlier error is returned.
- */
-const chooseError = (attempt: TransactionAttempt, attemptError: unknown): unknown =>
-  attempt.onlyDeliversError &&
-  (attemptError instanceof RunRepeated || attemptError instanceof RolledBack)
-    ? attempt.mode.failedBefore?.cause
-    : attemptError;
 
 const mayRetry = (
   error: unknown,
@@ -227,13 +213,7 @@ async function runAttempt<R>(
   session.startTransaction(TRANSACTION_OPTIONS);
   try {
     const workResult = runInScope({ ...getScope(), run }, () => work(session, run)).catch(
-      async (error: unknown) => {
-        // The buffered inserts are sent even though the transaction's callback has thrown. If one of them fails, that
-        // error is reported instead, because without buffering it would have been thrown first.
-        const isFunctionError = !(error instanceof RunRepeated) && !attempt.queue.failure;
-        if (isFunctionError && attempt.writes.hasDeferred) await attempt.send();
-        throw error;
-      },
+      (error: unknown) => sendBeforeThrowing(attempt, error),
     );
     const result = await abortable(run.end(await abortable(workResult, signal)), signal);
     const commitWriteOnly = writeOnlyCommits && attempt.handOver(writeOnlyCommits);
@@ -245,7 +225,7 @@ async function runAttempt<R>(
     // `withTransaction` allows too. No commit is sent in that case.
     else if (session.inTransaction()) await commit(session, signal);
     await session.endSession();
-    if (attempt.mode.duplicate) warnOfRetryAfterDuplicate(attempt.mode.duplicate);
+    warnOfCommitAfterDuplicate(attempt.mode);
     return result;
   } catch (attemptError) {
     const error = attempt.abort(attemptError);

@@ -3,12 +3,12 @@
  * than each document does.
  * The writes of `collection.later`, which return no result, are always buffered. An awaited insert is usually buffered
  * too ("deferred"), because its result is known in advance if it succeeds. If a deferred insert fails, the
- * transaction's function runs again, with every insert sent immediately.
+ * transaction's function runs again, with every insert sent immediately. With `defaults: "1.8"`, only event handlers
+ * defer inserts.
  */
 import type { Collection, Db, Document } from "mongodb";
 import { affectsAllOperations, isDuplicateKey } from "../../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../../util/errors/origin.ts";
-import { warnOnce } from "../../util/process/warnings.ts";
 import { isPlainCollection } from "../catalog.ts";
 import { isTransientTransactionError } from "../commit.ts";
 import { isCopyable } from "../deep-copy.ts";
@@ -33,20 +33,6 @@ export class DeferralFailed extends Error {
 }
 
 /**
- * Warns that a transaction has succeeded in its retry after a duplicate key. If its callback reads from an iterator,
- * the retry has lacked the rows that the first attempt consumed. This is not an error, because a correct find-or-create
- * that has lost a race also writes fewer rows in its retry.
- */
-export function warnOfRetryAfterDuplicate({ message }: Error): void {
-  // Only the collection's name is taken from the message, because the duplicate key itself may be personal data.
-  const namespace = / collection: (\S+)/.exec(message)?.[1] ?? "a collection";
-  warnOnce(
-    "BACKBONE_FUNCTION_REPEATED",
-    `After a duplicate key in ${namespace}, the function of a transaction has run again and succeeded; remedy: if it reads from an iterator or a stream, pass { retry: false } to this.transaction.`,
-  );
-}
-
-/**
  * The databases whose inserts are always sent immediately. A database is added when a transaction's callback uses
  * `tx.session` or a moleculer-db adapter while an insert is buffered. Without this set, a callback that uses
  * `tx.session` would run twice on every call, and one that uses an adapter would run twice after a duplicate key.
@@ -64,6 +50,15 @@ export const disableDeferredInserts = (db: Db): void =>
 export const isCausedByFunction = (error: unknown): boolean =>
   !isTransientTransactionError(error) && !affectsAllOperations(error);
 
+/** Whether an awaited insert of these documents is of the kind that is buffered. */
+export const isDeferrable = (documents: readonly Document[]): boolean =>
+  documents?.length > 0 &&
+  documents.length <= MAX_DEFERRED_DOCUMENTS &&
+  documents.every(
+    (document) =>
+      Object.isExtensible(document) && !Array.isArray(document) && isCopyable(document),
+  );
+
 export type SendWrites = (writes: readonly CollectionWrites[]) => Promise<void>;
 
 export class WriteBuffer {
@@ -73,7 +68,9 @@ export class WriteBuffer {
    * the result.
    */
   readonly #byNamespace = new Map<string, CollectionWrites>();
-  /** The database of the awaited inserts that are in the buffer. It is undefined if the buffer has no awaited inserts. */
+  /** Whether the buffer has awaited inserts. */
+  hasDeferred = false;
+  /** The database of the last awaited insert that was buffered. */
   #deferredInsertDb: Db | undefined;
   /**
    * How many groups of writes with awaited inserts were taken from the buffer for sending, but have not been confirmed
@@ -83,10 +80,6 @@ export class WriteBuffer {
 
   get isEmpty(): boolean {
     return this.#byNamespace.size === 0;
-  }
-
-  get hasDeferred(): boolean {
-    return this.#deferredInsertDb !== undefined;
   }
 
   /**
@@ -122,32 +115,21 @@ export class WriteBuffer {
 
   /** Returns whether an awaited insert of these documents may be buffered. If so, the caller must add the documents. */
   admitDeferred({ db }: Collection, documents: readonly Document[]): boolean {
-    const canDefer =
-      this.mayDefer &&
-      !immediateInsertDatabases.has(db) &&
-      documents?.length > 0 &&
-      documents.length <= MAX_DEFERRED_DOCUMENTS &&
-      documents.every(
-        (document) =>
-          Object.isExtensible(document) &&
-          !Array.isArray(document) &&
-          isCopyable(document),
-      );
-    if (!canDefer) return false;
+    if (!this.mayDefer || immediateInsertDatabases.has(db) || !isDeferrable(documents))
+      return false;
+    this.hasDeferred = true;
     this.#deferredInsertDb = db;
     return true;
   }
 
   /**
-   * Stops buffering awaited inserts. Call it before handing out the session, because commands on the raw session would
-   * overtake buffered inserts. If such inserts are already in the buffer, later transactions on their database won't
-   * buffer inserts either.
-   * @returns the database of those inserts, or undefined if the buffer has none
+   * Stops buffering awaited inserts on the database of the last such insert, also in later transactions.
+   * @returns the name of that database
    */
-  stopDeferring(): Db | undefined {
-    this.mayDefer = false;
-    if (this.#deferredInsertDb) disableDeferredInserts(this.#deferredInsertDb);
-    return this.#deferredInsertDb;
+  disableDeferring(): string {
+    const db = this.#deferredInsertDb as Db;
+    disableDeferredInserts(db);
+    return db.databaseName;
   }
 
   /** Empties the buffer, and returns a function that sends the removed writes. */
@@ -155,7 +137,7 @@ export class WriteBuffer {
     const writes = [...this.#byNamespace.values()];
     const { hasDeferred } = this;
     this.#byNamespace.clear();
-    this.#deferredInsertDb = undefined;
+    this.hasDeferred = false;
     if (hasDeferred) this.#unconfirmedSends++;
     return () =>
       send(writes).then(

@@ -278,3 +278,42 @@ it("passing a URI to the adapter causes a warning that does not reveal the passw
     expect.stringMatching(/^(?!.*secret).*ignores its URI.*backbone\(\{ database/),
   ]);
 });
+
+it.each([
+  ["the adapter", ({ adapter }) => adapter.count()],
+  ["tx", (_, tx) => tx.collection("prices").countDocuments({})],
+])(
+  "a read with tx.session sees an awaited insert while a read through %s is sending it",
+  async (_, read) => {
+    const products = await startProducts();
+    const { broker, db } = products;
+    const prices = broker.backbone.client.db(db.databaseName).collection("prices");
+    const [, count] = await broker
+      .getLocalService("products")
+      .transaction(null, async (tx) => {
+        await tx.collection("prices").insertOne({ euros: 3 });
+        return Promise.all([
+          read(products, tx),
+          prices.countDocuments({}, { session: tx.session }),
+        ]);
+      });
+    expect([count, await prices.countDocuments()]).toEqual([1, 1]);
+  },
+);
+
+it("a function runs once if it uses adapters in parallel after an insert, and tx.session after them", async () => {
+  const { broker, db, adapter } = await startProducts();
+  const prices = broker.backbone.client.db(db.databaseName).collection("prices");
+  let runs = 0;
+  const count = await broker.getLocalService("products").transaction(null, async (tx) => {
+    runs++;
+    await tx.collection("prices").insertOne({ euros: 3 });
+    await Promise.all([
+      adapter.count(),
+      adapter.find(),
+      adapter.insert({ name: "Lamp" }),
+    ]);
+    return prices.countDocuments({}, { session: tx.session });
+  });
+  expect([count, runs]).toEqual([1, 1]);
+});

@@ -102,6 +102,20 @@ it.each([
   expect([await countPeople(), notify.mock.calls]).toEqual([1, []]);
 });
 
+it.each([
+  ["an empty insertMany", (log) => log.insertMany([])],
+  ["an update without operators", (log) => log.updateOne({}, { name: "ada" })],
+])(
+  "an import with an invalid row fails, even if it catches the error of %s",
+  async (_, write) => {
+    const finish = async (tx) => {
+      await write(tx.collection("log")).catch(() => {});
+    };
+    await expect(importPeople(add, finish)).rejects.toMatchObject({ code: INVALID });
+    expect(await countPeople()).toBe(1);
+  },
+);
+
 it("an import that wraps a nested transaction's error fails with the wrapped error", async () => {
   const reserve = (name) =>
     transaction(async (tx) => {
@@ -171,6 +185,19 @@ describe("transactions that may be rerun safely", () => {
         .insertMany([huge, person("ben")])
         .catch(() => add(tx, "ada")),
     );
+    expect(await countPeople()).toBe(2);
+  });
+
+  it("a function commits if the error that it catches makes it skip a write that would fail", async () => {
+    const huge = { photo: "x".repeat(2 ** 24) };
+    await transaction(async (tx) => {
+      try {
+        await tx.collection("log").insertMany([huge]);
+        await tx.collection("people").updateOne({}, { $inc: { contact: 1 } });
+      } catch {
+        await add(tx, "ada");
+      }
+    });
     expect(await countPeople()).toBe(2);
   });
 
