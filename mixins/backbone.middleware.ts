@@ -31,11 +31,14 @@ import { getField } from "./util/values/get-field.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
 
+const DEFAULTS_ADVICE =
+  'backbone() uses the defaults of 1.7, with which an import that meets a duplicate key can lose rows and report success. We recommend defaults: "1.8"; docs/existing-code.md has the steps.';
+
 /**
  * Creates the Moleculer middleware that the library's mixins need. It connects to MongoDB and RabbitMQ, declares the
  * exchange and the queues, and runs the relay, which publishes stored events. `broker.start()` waits until both servers
  * respond.
- * @example new ServiceBroker({ middlewares: [backbone({ mongoUrl, amqpUrl })] })
+ * @example new ServiceBroker({ middlewares: [backbone({ defaults: "1.8", mongoUrl, amqpUrl })] })
  * @throws SetupError that names every invalid option
  */
 export function backbone(options: BackboneOptions): Middleware {
@@ -59,6 +62,7 @@ export function backbone(options: BackboneOptions): Middleware {
         broker.createService(asServiceSchema("relay", { mixins: [relayMixin()] }));
     },
     async starting(broker: ServiceBroker) {
+      if (!options.defaults) broker.getLogger("EVENTS").info(DEFAULTS_ADVICE);
       try {
         if (options.mongoClient) checkClient(broker, options.mongoClient);
         checkMongoose(broker);

@@ -18,6 +18,7 @@ import { ReleaseRegistry } from "./installation/record.ts";
 import { NodeReports } from "./installation/reports.ts";
 import type { SendWrites } from "./mongo/batching/write-buffer.ts";
 import { createMongoClient, wrapExternalClient } from "./mongo/client.ts";
+import { openDatabase, rejectUndefinedFilters } from "./mongo/filters.ts";
 import { withCollectionPrefix } from "./mongo/library-collection.ts";
 import { refuseSharded } from "./mongo/refuse-sharded.ts";
 import { isSharded } from "./mongo/sharding.ts";
@@ -142,6 +143,7 @@ export function createBackbone(
       : createMongoClient(mongoUrl, broker.nodeID),
     settings.collectionPrefix,
   );
+  if (settings.rejectsUndefinedFilters) rejectUndefinedFilters(client);
   const metrics = options.metrics ?? createBrokerMetrics(broker, options.metricPrefix);
   samplePool(metrics, client);
   const amqp = { url: options.amqpUrl || "", logger: broker.getLogger("EVENTS") };
@@ -172,7 +174,8 @@ export function createBackbone(
   const groups = new GroupCommit(slots);
   const database = (service: string): Db => {
     const db =
-      databases.get(service) ?? withTimedReads(client.db(settings.databaseOf(service)));
+      databases.get(service) ??
+      withTimedReads(openDatabase(client, settings.databaseOf(service)));
     databases.set(service, db);
     return db;
   };
@@ -193,6 +196,7 @@ export function createBackbone(
     now: clock(),
     cause,
     writeOnlyCommits: getWriteOnlyCommits(service),
+    sendsInserts: settings.sendsInserts,
     isPlain: settings.plain,
     isStrict: settings.strict,
     inputRestorer,

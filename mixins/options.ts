@@ -9,6 +9,15 @@ import type { Clock } from "./util/time/clock.ts";
 
 export interface BackboneOptions {
   /**
+   * Selects the defaults of a release. Use `"1.8"`, which differs from `"1.7"` in three ways:
+   * - Outside event handlers, an awaited insert is sent immediately, so its failure never runs a function again.
+   * - `undefined` in a filter is an error.
+   * - A service whose moleculer-db adapter publishes events must set `settings.fields` or `settings.excludeFields`.
+   *
+   * Default: `"1.7"`.
+   */
+  defaults?: "1.7" | "1.8" | undefined;
+  /**
    * The connection string of a replica set or a sharded cluster, such as `mongodb://localhost/?replicaSet=rs0`. It is
    * required unless you pass `mongoClient`.
    */
@@ -77,8 +86,8 @@ export interface BackboneOptions {
   strict?: boolean | undefined;
   /**
    * Whether the library undoes the changes that a transaction's callback has made to `ctx.params`, `ctx.meta` and
-   * `ctx.locals`, before it retries the callback. `false` is faster, so use it in a new application. With `false` and
-   * `strict: true`, such a change fails the transaction. Default: true.
+   * `ctx.locals`, before it retries the callback. `false` is faster, but a retry then starts with the changed values.
+   * Use it only if your tests run with `strict: true`, which makes such a change fail the transaction. Default: true.
    */
   restoreInput?: boolean | undefined;
   /** How many days the library keeps published events and its other records, such as `{ outboxDays: 30 }`. */
@@ -172,6 +181,10 @@ export interface Settings {
   readonly retryDelaysSeconds: readonly number[];
   readonly prefetch: number;
   readonly ordered: readonly string[];
+  /** Whether transactions outside event handlers send each awaited insert immediately. */
+  readonly sendsInserts?: boolean;
+  readonly rejectsUndefinedFilters?: boolean;
+  readonly requiresEntityFields?: boolean;
   readonly plain?: boolean;
   readonly strict?: boolean;
   readonly restoreInput?: boolean;

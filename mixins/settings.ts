@@ -61,6 +61,7 @@ const RULES: Rules<BackboneOptions> = {
   ),
   prefetch: integerBetween(1, 2_000),
   ordered: listRule("a list of service names", (item) => typeof item === "string"),
+  defaults: patternRule('the string "1.8" or "1.7"', /^1\.[78]$/),
   plain: booleanRule,
   strict: booleanRule,
   restoreInput: booleanRule,
@@ -166,6 +167,7 @@ export function resolveSettings(options: BackboneOptions): Settings {
     throw new SetupError("backbone() has wrong options", problems.join("; and "));
   const { retention = {}, relayOptions: relay = {} } = options;
   const { queuePrefix = "", collectionPrefix = "" } = options;
+  const hasSafeDefaults = options.defaults === "1.8";
   return {
     exchange: options.exchange ?? `${queuePrefix}${EVENTS_EXCHANGE}`,
     queues: queueNames(queuePrefix),
@@ -174,6 +176,9 @@ export function resolveSettings(options: BackboneOptions): Settings {
     retryDelaysSeconds: options.retryDelaysSeconds ?? RETRY_DELAYS_S,
     prefetch: options.prefetch ?? 128,
     ordered: options.ordered ?? [],
+    sendsInserts: hasSafeDefaults,
+    rejectsUndefinedFilters: hasSafeDefaults,
+    requiresEntityFields: hasSafeDefaults,
     plain: options.plain === true,
     strict: options.strict === true,
     restoreInput: options.restoreInput !== false,

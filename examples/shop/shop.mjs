@@ -6,6 +6,7 @@ import {
   outboxMixin,
 } from "@residents/backbone";
 import { ServiceBroker } from "moleculer";
+import { ObjectId } from "mongodb";
 
 const { MONGO_URL, AMQP_URL, DB_PREFIX = "app", LOG_LEVEL = "warn" } = process.env;
 
@@ -13,6 +14,7 @@ export const broker = new ServiceBroker({
   logLevel: LOG_LEVEL,
   middlewares: [
     backbone({
+      defaults: "1.8",
       mongoUrl: MONGO_URL,
       amqpUrl: AMQP_URL,
       database: (service) => `${DB_PREFIX}_${service}`,
@@ -29,8 +31,9 @@ broker.createService({
       handler(ctx) {
         const { sku } = ctx.params;
         return this.transaction(ctx, async (tx) => {
-          const { insertedId } = await tx.collection("orders").insertOne({ sku });
-          const orderId = insertedId.toHexString();
+          const _id = new ObjectId();
+          const orderId = _id.toHexString();
+          tx.collection("orders").later.insertOne({ _id, sku });
           tx.publish("order.placed", { orderId, sku });
           return { orderId };
         });
@@ -46,7 +49,7 @@ broker.createService({
     async "order.*"(event, tx) {
       const { orderId, sku } = event.payload;
       if (!/^[A-Z]-\d+$/.test(sku)) throw new Error(`${sku} is not in the warehouse.`);
-      await tx.collection("shipments").insertOne({ orderId, sku });
+      tx.collection("shipments").later.insertOne({ orderId, sku });
     },
   },
 });

@@ -4,7 +4,11 @@ import type { BrokerOptions } from "moleculer";
 
 const config: BrokerOptions = {
   middlewares: [
-    backbone({ mongoUrl: process.env.MONGO_URL, amqpUrl: process.env.AMQP_URL }),
+    backbone({
+      defaults: "1.8",
+      mongoUrl: process.env.MONGO_URL,
+      amqpUrl: process.env.AMQP_URL,
+    }),
   ],
 };
 

@@ -60,7 +60,7 @@ interface AdapterOptions {
 /**
  * A moleculer-db adapter that publishes an event for every created, updated or removed entity. Inside
  * `this.transaction` or an event handler, its writes are part of that transaction.
- * @example { mixins: [DbService, outboxMixin()], adapter: new OutboxAdapter(), collection: "products" }
+ * @example { mixins: [DbService, outboxMixin()], adapter: new OutboxAdapter(), collection: "products", settings: { fields } }
  */
 export class OutboxAdapter extends BaseAdapter {
   /**

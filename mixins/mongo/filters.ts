@@ -1,12 +1,30 @@
 /**
- * Replaces `undefined` with `null` in filters, as the driver does by default. The library sets `ignoreUndefined`, which
- * omits such fields. That suits documents, but the filter `{ userId: undefined }` would become `{}`, and match the
- * documents of all users.
+ * Handles `undefined` in filters. With `defaults: "1.8"` it is an error, and otherwise it becomes `null`, as with the
+ * driver's default. The library sets `ignoreUndefined`, which omits such fields. That suits documents, but the filter
+ * `{ userId: undefined }` would become `{}`, and match the documents of all users.
  */
+import type { Collection, Db, MongoClient } from "mongodb";
 import { warnOnce } from "../util/process/warnings.ts";
 import { getField } from "../util/values/get-field.ts";
 
+export type FilterTarget = Pick<Collection, "db" | "collectionName">;
 type Rewrite = (value: unknown, key: string) => unknown;
+
+/**
+ * The clients and databases on which `undefined` in a filter is an error. Each database is listed too, because its
+ * `client` may be the application's own, which a broker with other defaults can share.
+ */
+const strictTargets = new WeakSet<MongoClient | Db>();
+
+/** Makes `undefined` in a filter an error, in all databases that `openDatabase` opens with this client. */
+export const rejectUndefinedFilters = (client: MongoClient): void =>
+  void strictTargets.add(client);
+
+export function openDatabase(client: MongoClient, name: string): Db {
+  const db = client.db(name);
+  if (strictTargets.has(client)) strictTargets.add(db);
+  return db;
+}
 
 /** Applies `rewrite` to the members of a document or an array, and copies it only if one of them changes. */
 function mapMembers<T>(value: T, rewrite: Rewrite): T {
@@ -25,43 +43,53 @@ function mapMembers<T>(value: T, rewrite: Rewrite): T {
   return result;
 }
 
-/** Replaces `undefined` with `null` at any depth of a filter, and prints a warning if it finds any. */
-export const normalizeFilter = <T>(filter: T, collection: string): T =>
+/**
+ * Replaces `undefined` with `null` at any depth of a filter, and prints a warning if it finds any.
+ * @throws TypeError instead, if the database rejects such filters. That includes `undefined` in a list, such as `$in`
+ */
+export const normalizeFilter = <T>(filter: T, collection: FilterTarget): T =>
   mapMembers(filter, (value, key) => {
+    const hasUndefined = Array.isArray(value)
+      ? value.includes(undefined)
+      : value === undefined;
+    if (hasUndefined && strictTargets.has(collection.db))
+      throw new TypeError(
+        `A filter on ${collection.collectionName} has undefined for ${key}; remedy: leave an optional condition out, or write null to match a missing field.`,
+      );
     if (value !== undefined) return normalizeFilter(value, collection);
     warnOnce(
       "BACKBONE_UNDEFINED_FILTER",
-      `A filter on ${collection} has undefined for ${key}, which is compared as null; remedy: leave an optional condition out.`,
+      `A filter on ${collection.collectionName} has undefined for ${key}, which is compared as null; remedy: leave an optional condition out.`,
     );
     return null;
   });
 
 /**
- * Replaces `undefined` with `null` in every `$match` of a pipeline, including those inside `$lookup`, `$facet` and
+ * Applies `normalizeFilter` to every `$match` of a pipeline, including those inside `$lookup`, `$facet` and
  * `$unionWith`.
  */
-export const normalizePipeline = <T>(pipeline: T, collection: string): T =>
+export const normalizePipeline = <T>(pipeline: T, collection: FilterTarget): T =>
   mapMembers(pipeline, (value, key) =>
     key === "$match" || key === "restrictSearchWithMatch"
       ? normalizeFilter(value, collection)
       : normalizePipeline(value, collection),
   );
 
-/** Replaces `undefined` with `null` in an update's `$pull`, whose value is a filter for the array elements to remove. */
-export function normalizeUpdate<T>(update: T, collection: string): T {
+/** Applies `normalizeFilter` to an update's `$pull`, whose value is a filter for the array elements to remove. */
+export function normalizeUpdate<T>(update: T, collection: FilterTarget): T {
   const pull = getField(update, "$pull");
   return pull ? { ...update, $pull: normalizeFilter(pull, collection) } : update;
 }
 
-/** Replaces `undefined` with `null` in all filters of one bulk operation, or of an update's options. */
-export const normalizeWrite = <T>(write: T, collection: string): T =>
+/** Applies `normalizeFilter` to all filters of one bulk operation, or of an update's options. */
+export const normalizeWrite = <T>(write: T, collection: FilterTarget): T =>
   mapMembers(write, (value, key) => {
     if (key === "filter" || key === "arrayFilters")
       return normalizeFilter(value, collection);
     return key === "update" ? normalizeUpdate(value, collection) : value;
   });
 
-export const normalizeBulkWrites = <T>(operations: T, collection: string): T =>
+export const normalizeBulkWrites = <T>(operations: T, collection: FilterTarget): T =>
   mapMembers(operations, (operation) =>
     mapMembers(operation, (write, name) =>
       name === "insertOne" ? write : normalizeWrite(write, collection),

@@ -1,5 +1,5 @@
 /**
- * Wraps the driver's collections for services. The wrapper replaces `undefined` in filters with `null`, and puts each
+ * Wraps the driver's collections for services. The wrapper checks filters for `undefined`, and puts each
  * operation that has a transaction's session into that transaction's queue. This happens at the driver's level, because
  * applications can also pass `tx.session` to a collection themselves.
  */
@@ -16,6 +16,7 @@ import {
 } from "./batching/batch.ts";
 import { isPlainCollection } from "./catalog.ts";
 import {
+  type FilterTarget,
   normalizeBulkWrites,
   normalizeFilter,
   normalizePipeline,
@@ -31,7 +32,7 @@ import { findBatch, findRun } from "./scope.ts";
  */
 export const RUN = Symbol("run");
 
-type ArgumentPreparer = (argument: unknown, collection: string) => unknown;
+type ArgumentPreparer = (argument: unknown, collection: FilterTarget) => unknown;
 type Namespaces = readonly string[] | "all";
 type Method = (...args: unknown[]) => unknown;
 
@@ -131,7 +132,7 @@ export function guardCollection<T extends Document>(
     };
     defineMethod(guarded, name, (...rawArgs) => {
       const args = rawArgs.map((argument, position) =>
-        preparers[position]?.(argument, collectionName),
+        preparers[position]?.(argument, collection),
       );
       const options: { [RUN]?: CallbackRun; session?: unknown } = Object(
         args[preparers.length - 1],
@@ -159,7 +160,7 @@ export function guardCollection<T extends Document>(
       defineMethod(cursor, builderName, (argument) => {
         batch?.read(namespace);
         run?.locks.noteRead(namespace);
-        return build.call(cursor, preparers[0]?.(argument, collectionName));
+        return build.call(cursor, preparers[0]?.(argument, collection));
       });
       return run
         ? queueReads(cursor, run, () => listReadNamespaces(run))

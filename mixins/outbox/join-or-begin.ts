@@ -137,7 +137,7 @@ export function inTransaction<O extends string, R>(
   options: TransactionOptions,
   work: (tx: Tx<O>) => Promise<R>,
 ): Promise<R> {
-  const { client, isPlain, isStrict, runsOnce } = options;
+  const { client, sendsInserts, isPlain, isStrict, runsOnce } = options;
   const writeOnlyCommits = isPlain ? undefined : options.writeOnlyCommits;
   const commitResult = withTransaction(
     client,
@@ -147,7 +147,7 @@ export function inTransaction<O extends string, R>(
     },
     {
       writeOnlyCommits,
-      isPlain,
+      isPlain: isPlain || sendsInserts,
       isStrict,
       runsOnce,
       beforeCommit: "service.in-transaction",

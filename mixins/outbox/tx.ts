@@ -114,6 +114,8 @@ export interface TransactionOptions {
    * separately.
    */
   writeOnlyCommits?: SendWrites;
+  /** If true, awaited inserts are sent immediately. Transactions with only buffered writes may still share a commit. */
+  sendsInserts?: boolean | undefined;
   /** The option `plain`. If it is true, transactions share no commit, and awaited inserts are sent immediately. */
   isPlain?: boolean | undefined;
   /**

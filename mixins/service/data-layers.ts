@@ -12,9 +12,14 @@ import { getField } from "../util/values/get-field.ts";
 const MONGOOSE_REMEDY =
   'add mongooseTransactions(mongoose), from "@residents/backbone/mongoose", to the middlewares';
 
+/** Whether moleculer-db takes the value as a list of fields. It also accepts a string such as `"_id name"`. */
+const isFieldList = (value: unknown): boolean =>
+  Array.isArray(value) || typeof value === "string";
+
 /**
  * Checks a service that uses moleculer-db, and logs a warning for one that uses `@moleculer/database`.
- * @throws SetupError if moleculer-db has an adapter that publishes no events
+ * @throws SetupError if moleculer-db has an adapter that publishes no events, or with `defaults: "1.8"`, if the service
+ * does not say which fields its events have
  */
 export function checkDataLayer(service: Service): void {
   const hasMethod = (method: string): boolean =>
@@ -28,6 +33,17 @@ export function checkDataLayer(service: Service): void {
       getField(service.schema, "model")
         ? 'set adapter: new MongooseOutboxAdapter(uri), from "@residents/backbone/mongoose"'
         : 'set adapter: new OutboxAdapter(), from "@residents/backbone/db"',
+    );
+  if (
+    hasMethod("_create") &&
+    service.broker.backbone.settings.requiresEntityFields &&
+    !["fields", "excludeFields"].some((name) =>
+      isFieldList(getField(service.settings, name)),
+    )
+  )
+    throw new SetupError(
+      `The events of ${service.name} would contain every field of its entities, even a password hash`,
+      'set settings.fields, such as ["_id", "name"], or settings.excludeFields, where [] confirms that all fields may be published',
     );
   if (hasMethod("createEntity") && hasMethod("getAdapter"))
     service.logger.warn(

@@ -13,4 +13,5 @@ module.exports = {
   mixins: [DbService, outboxMixin({ entity: "like" })],
   adapter: new MongooseOutboxAdapter(process.env.MONGO_URL, { dbName: "blog" }),
   model: Like,
+  settings: { fields: ["_id", "post"] },
 };

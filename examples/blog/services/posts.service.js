@@ -16,6 +16,7 @@ module.exports = {
   mixins: [DbService, outboxMixin({ entity: "post" }), consumerMixin()],
   adapter: new MongooseOutboxAdapter(process.env.MONGO_URL, { dbName: "blog" }),
   model: Post,
+  settings: { fields: ["_id", "title", "likes"] },
   consumes: {
     "like.created": ({ payload }) =>
       Post.updateOne({ _id: payload.post }, { $inc: { likes: 1 } }),

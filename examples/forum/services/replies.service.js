@@ -3,5 +3,8 @@ const dbMixin = require("../db.mixin.js");
 module.exports = {
   name: "replies",
   mixins: [dbMixin("replies", "reply")],
-  settings: { entityValidator: { topicId: "string" } },
+  settings: {
+    fields: ["_id", "topicId", "text"],
+    entityValidator: { topicId: "string" },
+  },
 };

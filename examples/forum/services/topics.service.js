@@ -4,6 +4,7 @@ const dbMixin = require("../db.mixin.js");
 module.exports = {
   name: "topics",
   mixins: [dbMixin("topics", "topic"), consumerMixin()],
+  settings: { fields: ["_id", "title", "replies"] },
   consumes: {
     "reply.created": {
       isFinal: (error) => error instanceof RangeError,

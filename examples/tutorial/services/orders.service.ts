@@ -10,7 +10,7 @@ const orders: BackboneSchema = {
       handler(ctx: Context<{ orderId: string; sku: string }>) {
         const { orderId, sku } = ctx.params;
         return this.transaction(ctx, async (tx) => {
-          await tx.collection("orders").insertOne({ orderId, sku });
+          tx.collection("orders").later.insertOne({ orderId, sku });
           tx.publish("order.placed", { orderId, sku });
           return `Placed ${orderId}`;
         });

@@ -8,7 +8,7 @@ const shipping: BackboneSchema = {
   consumes: {
     async "order.placed"({ payload: { orderId, sku } }, tx) {
       if (!WAREHOUSE.includes(sku)) throw new Error(`${sku} is not in the warehouse.`);
-      await tx.collection("shipments").insertOne({ orderId, sku });
+      tx.collection("shipments").later.insertOne({ orderId, sku });
     },
   },
   actions: {

@@ -10,7 +10,7 @@ export default class StockService extends Service {
       actions: { list: this.list },
       consumes: {
         "product.created": ({ payload }, tx) =>
-          tx.collection("shelves").insertOne({ name: payload.name, count: 0 }),
+          tx.collection("shelves").later.insertOne({ name: payload.name, count: 0 }),
       },
     });
   }

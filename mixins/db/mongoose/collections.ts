@@ -4,6 +4,7 @@
  * and throw the errors of the library's driver.
  */
 import { AbstractCursor, type Db, type Document, type MongoClient } from "mongodb";
+import { openDatabase } from "../../mongo/filters.ts";
 import { guardCollection, METHOD_ARGUMENTS } from "../../mongo/guard-collection.ts";
 import type { CallbackRun } from "../../mongo/run.ts";
 import { findMongooseRun } from "../../mongo/scope.ts";
@@ -46,7 +47,7 @@ function send(
   const { BSON } = conn.base.mongo;
   const { databaseName, bsonOptions } = checkConnection(run, conn);
   const collection = guardCollection(
-    client.db(databaseName).collection(name, bsonOptions),
+    openDatabase(client, databaseName).collection(name, bsonOptions),
   );
   // The id is generated here, because the driver gets only a copy of the document, and would set the id on that copy.
   if (method.startsWith("insert"))

@@ -47,7 +47,7 @@ export class Later<T extends Document> {
   #add(write: Write): void {
     if (!this.#run) throw new TransactionEndedError();
     rejectPromises(write, `${write.name} on ${this.#collection.collectionName}`);
-    const copy = deepCopy(normalizeWrite(write, this.#collection.collectionName));
+    const copy = deepCopy(normalizeWrite(write, this.#collection));
     this.#run.add(this.#collection, copy as Write);
   }
 }

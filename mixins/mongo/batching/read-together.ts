@@ -42,7 +42,7 @@ export async function readTogether<Q extends Queries>(
   const entries = Object.entries(queries);
   const lookupStages = entries.map(([as, { from, filter, projection }]) => {
     const pipeline = [
-      { $match: normalizeFilter(filter, from) },
+      { $match: normalizeFilter(filter, { db, collectionName: from }) },
       ...(projection ? [{ $project: projection }] : []),
     ];
     return { $lookup: { from, as, pipeline } };

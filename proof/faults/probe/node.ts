@@ -6,6 +6,7 @@ import { ServiceBroker, type ServiceSchema } from "moleculer";
 import type { Db } from "mongodb";
 import type { EventMeta } from "#backbone";
 import { readSettings } from "#shared/settings/env";
+import { rejectUndefinedFilters } from "../../../mixins/mongo/filters.ts";
 import type { TransactionOptions } from "../../../mixins/outbox/tx.ts";
 import { brokerOptions } from "../../../moleculer.config.ts";
 import { SHARED } from "./documents.ts";
@@ -17,10 +18,11 @@ import { probeServices } from "./services.ts";
 process.on("disconnect", () => process.exit(1));
 
 serveMemoryRequests();
-const { FAULT_DOMAIN, FAULT_SHARED_DATABASE } = process.env;
+const { FAULT_DEFAULTS, FAULT_DOMAIN, FAULT_SHARED_DATABASE } = process.env;
 const contracts = selectContracts(FAULT_DOMAIN as Domain);
 const env = readSettings(contracts);
 const broker = new ServiceBroker(brokerOptions(env, contracts));
+if (FAULT_DEFAULTS) selectDefaults(FAULT_DEFAULTS === "1.8");
 if (FAULT_SHARED_DATABASE) shareDatabase(FAULT_SHARED_DATABASE.split(","));
 for (const name of env.SERVICES) {
   const schema =
@@ -32,6 +34,16 @@ for (const name of env.SERVICES) {
 }
 await broker.start();
 process.send?.("ready");
+
+/**
+ * Replaces the product's choice of the library's defaults. Next to the product, `undefined` in a filter stays allowed,
+ * because the product never forbids it.
+ */
+function selectDefaults(isSafe: boolean): void {
+  const { settings, client } = broker.backbone;
+  Object.assign(settings, { sendsInserts: isSafe });
+  if (isSafe && FAULT_DOMAIN !== "product") rejectUndefinedFilters(client);
+}
 
 /** Makes these consumers use one common database, to test that their inbox keys don't collide. */
 function shareDatabase(services: readonly string[]): void {

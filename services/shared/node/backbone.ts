@@ -123,6 +123,8 @@ export function backboneOptions({ env, registry, clock }: NodeOptions): Backbone
   const problem = findOrderedProblem(env.ORDERED_SERVICES, contracts);
   if (problem) throw new SettingsError([`ORDERED_SERVICES ${problem}`]);
   return {
+    // The newer defaults reject code that a domain written for an earlier release may contain.
+    defaults: "1.7",
     mongoUrl: env.MONGO_URL,
     amqpUrl: env.AMQP_URL,
     managementUrl: env.RABBITMQ_MANAGEMENT_URL,

@@ -1,0 +1,213 @@
+/** Tests the option `defaults`: what "1.8" changes, and that applications without the option are not affected. */
+import { beforeEach, describe, expect, it, jest } from "@jest/globals";
+import DbService from "moleculer-db";
+import { MongoClient } from "mongodb";
+import { backbone, consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { OutboxAdapter } from "#backbone/db";
+import { isolate } from "#backbone/testing";
+import { testServers } from "#harness/servers";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const EMAILS = ["ada", "ben", "taken", "cem"];
+const awaitInsert = (tx, email) => tx.collection("people").insertOne({ email });
+const insertLater = (tx, email) => tx.collection("people").later.insertOne({ email });
+
+let commands = [];
+let jobOutcome = {};
+const { ground, shop, mongoClient } = await setUp(async (defer) => {
+  const mongoClient = new MongoClient(testServers().mongoUrl, { monitorCommands: true });
+  defer(() => mongoClient.close());
+  mongoClient.on("commandStarted", ({ commandName, command }) => {
+    if (command.autocommit === false) commands.push(commandName);
+  });
+  const run = async (_, { store }) => {
+    jobOutcome = await importEmails((work) => store.inTransaction(work), awaitInsert);
+  };
+  const schema = {
+    name: "shop",
+    mixins: [consumerMixin(), jobsMixin({ kinds: [{ kind: "import", run }] })],
+    consumes: {
+      async "people.listed"({ payload }, tx) {
+        for (const email of payload.emails) await awaitInsert(tx, email);
+      },
+    },
+  };
+  const shop = await isolate(schema, { defaults: "1.8", mongoClient });
+  defer(shop.stop);
+  await shop.db.collection("people").createIndex({ email: 1 }, { unique: true });
+  await shop.db.createCollection("totals");
+  return { ground: await libraryGround(defer), shop, mongoClient };
+});
+const people = shop.db.collection("people");
+const transaction = (work, options) =>
+  shop.broker.getLocalService("shop").transaction(null, work, options);
+const countCommits = () => commands.filter((name) => name === "commitTransaction").length;
+
+/** Imports from an iterator, which a second run would find used up. Returns the error's code and the number of runs. */
+async function importEmails(begin, insert, emails = EMAILS) {
+  const rows = emails.values();
+  let runs = 0;
+  const error = await begin(async (tx) => {
+    runs++;
+    for (const email of rows) await insert(tx, email);
+  }).catch((thrown) => thrown);
+  return { code: error?.code, runs };
+}
+
+beforeEach(async () => {
+  await people.deleteMany({});
+  await people.insertOne({ email: "taken" });
+  commands = [];
+});
+
+describe('inserts with defaults: "1.8"', () => {
+  it.each([
+    ["await", awaitInsert, undefined],
+    ["later", insertLater, undefined],
+    ["await in a group", awaitInsert, { group: "imports" }],
+    ["later in a group", insertLater, { group: "imports" }],
+  ])(
+    "an import with %s fails at a duplicate key in its only run",
+    async (_, insert, options) => {
+      const outcome = await importEmails((work) => transaction(work, options), insert);
+      expect([outcome, await people.countDocuments()]).toEqual([
+        { code: 11000, runs: 1 },
+        1,
+      ]);
+    },
+  );
+
+  it("an import in a job fails at a duplicate key in its only run", async () => {
+    await transaction((tx) => tx.schedule({ kind: "import" }));
+    await shop.settled();
+    expect([jobOutcome, await people.countDocuments()]).toEqual([
+      { code: 11000, runs: 1 },
+      1,
+    ]);
+  });
+
+  it("a function that uses tx.session after an insert runs once, and sees the insert", async () => {
+    const rawPeople = mongoClient.db(shop.db.databaseName).collection("people");
+    const counts = [];
+    await transaction(async (tx) => {
+      await awaitInsert(tx, "ada");
+      counts.push(await rawPeople.countDocuments({}, { session: tx.session }));
+    });
+    expect(counts).toEqual([2]);
+  });
+
+  it("of simultaneous imports with later, only the one with a duplicate fails, and none runs again", async () => {
+    const lists = Array.from({ length: 10 }, (_, n) => [
+      `a${n}`,
+      n === 6 ? "taken" : `b${n}`,
+    ]);
+    const outcomes = await Promise.all(
+      lists.map((emails) => importEmails(transaction, insertLater, emails)),
+    );
+    expect(outcomes).toEqual(
+      lists.map((_, n) => ({ code: n === 6 ? 11000 : undefined, runs: 1 })),
+    );
+    expect(await people.countDocuments()).toBe(19);
+  });
+
+  it("simultaneous transactions with later share commits, even if they update one counter", async () => {
+    const count = async (tx) =>
+      tx
+        .collection("totals")
+        .later.updateOne({ _id: "calls" }, { $inc: { n: 1 } }, { upsert: true });
+    await Promise.all(Array.from({ length: 100 }, () => transaction(count)));
+    expect(await shop.db.collection("totals").distinct("n")).toEqual([100]);
+    expect(countCommits()).toBeLessThan(10);
+  });
+
+  it("a handler's awaited inserts are still sent together", async () => {
+    await shop.deliver("people.listed", { emails: ["ada", "ben", "cem", "dan", "eva"] });
+    expect(await people.countDocuments()).toBe(6);
+    expect(commands.length).toBeLessThan(5);
+  });
+});
+
+describe('undefined in a filter with defaults: "1.8"', () => {
+  const token = undefined;
+  it.each([
+    ["deleteMany", (rows) => rows.deleteMany({ token })],
+    ["later", (rows) => rows.later.deleteMany({ token })],
+    ["$or", (rows) => rows.deleteMany({ $or: [{ token }] })],
+    ["$in", (rows) => rows.deleteMany({ token: { $in: [token] } })],
+    ["bulkWrite", (rows) => rows.bulkWrite([{ deleteMany: { filter: { token } } }])],
+    ["$match", (rows) => rows.aggregate([{ $match: { token } }]).toArray()],
+    ["a cursor's filter", (rows) => rows.find({}).filter({ token }).toArray()],
+    ["a write outside the transaction", () => people.deleteMany({ token })],
+  ])("is rejected in %s", async (_, use) => {
+    await expect(transaction(async (tx) => use(tx.collection("people")))).rejects.toThrow(
+      /A filter on people has undefined for (token|\$in); remedy/,
+    );
+    expect(await people.countDocuments()).toBe(1);
+  });
+
+  it("null in a filter, and undefined in a document or an update, are still allowed", async () => {
+    await transaction(async (tx) => {
+      await tx.collection("people").insertOne({ email: "ada", token });
+      await tx
+        .collection("people")
+        .updateMany({ token: null }, { $set: { n: 1, token } });
+    });
+    expect(await people.countDocuments({ n: 1, token: { $exists: false } })).toBe(2);
+  });
+
+  it("is still compared as null by a broker with the older defaults on the same client", async () => {
+    using _warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
+    const database = () => shop.db.databaseName;
+    const { backbone } = ground.create({ mongoUrl: undefined, mongoClient, database });
+    expect(
+      await backbone.database("shop").collection("people").countDocuments({ token }),
+    ).toBe(1);
+  });
+});
+
+describe("a service whose adapter publishes entities", () => {
+  const create = (defaults, settings) => () =>
+    ground.create({ defaults }).createService({
+      name: "users",
+      mixins: [DbService, outboxMixin()],
+      adapter: new OutboxAdapter(),
+      collection: "users",
+      settings,
+    });
+
+  it('must say which fields with defaults: "1.8"', () => {
+    expect(create("1.8", {})).toThrow(
+      /events of users would contain every field.*settings\.fields/,
+    );
+  });
+
+  it.each([
+    ["1.8", { fields: ["_id"] }],
+    ["1.8", { fields: "_id name" }],
+    ["1.8", { excludeFields: ["hash"] }],
+    ["1.8", { excludeFields: [] }],
+    [undefined, {}],
+  ])("is accepted with the defaults %s and the settings %j", (defaults, settings) => {
+    expect(create(defaults, settings)).not.toThrow();
+  });
+});
+
+it.each([
+  [undefined, 1],
+  ["1.7", 0],
+  ["1.8", 0],
+])(
+  "the start recommends the option only if it is missing (%s)",
+  async (defaults, count) => {
+    const lines = [];
+    const listener = { newLogEntry: (level, [text]) => lines.push(`${level}: ${text}`) };
+    const middleware = backbone({ ...ground.options, amqpUrl: false, defaults });
+    const broker = ground.create({}, { middlewares: [middleware, listener] });
+    await broker.start();
+    await broker.stop();
+    expect(lines.filter((line) => /^info: .*defaults: "1\.8"/.test(line))).toHaveLength(
+      count,
+    );
+  },
+);
