@@ -9,8 +9,10 @@ import {
   OTHER_LIBRARY,
   openShops,
   POLLING,
+  POLLING_WITH_AWAIT,
   READING_BY_HAND,
   type ShopMeasurement,
+  WITH_AWAIT,
   WITH_DEFAULTS,
   WITH_KEYS,
   WITH_OPTIONS,
@@ -34,6 +36,17 @@ const createRateGoal = (
   atLeast,
 });
 
+const relativeToOtherLibrary =
+  (figure: string): Bench["goals"][number]["value"] =>
+  (round) => {
+    const otherVariant = Object.keys(round).find((name) =>
+      name.startsWith(OTHER_LIBRARY),
+    );
+    return (
+      getFigure(round, LIBRARY, figure) / getFigure(round, otherVariant ?? "", figure)
+    );
+  };
+
 const UNITS = { rate: "orders/s", node: "ms an order" };
 const toFigures = ({ milliseconds, nodeMs }: ShopMeasurement): Figures => ({
   rate: (LOAD.orders * 1_000) / milliseconds,
@@ -50,26 +63,36 @@ export const orders: Bench = {
       createRateGoal("The library's rate, relative to", LIBRARY, peer, atLeast),
     ),
     createRateGoal("Its rate with idempotency keys, relative to", WITH_KEYS, POLLING, 1),
+    createRateGoal(
+      "Its rate with awaited inserts, relative to",
+      WITH_AWAIT,
+      POLLING_WITH_AWAIT,
+      0.8,
+    ),
+    {
+      name: "Its rate, relative to the other commit",
+      value: relativeToOtherLibrary("rate"),
+      atLeast: 0.95,
+    },
     {
       name: "Its processor time, relative to the other commit",
-      value(round) {
-        const otherVariant = Object.keys(round).find((name) =>
-          name.startsWith(OTHER_LIBRARY),
-        );
-        return (
-          getFigure(round, LIBRARY, "node") / getFigure(round, otherVariant ?? "", "node")
-        );
-      },
+      value: relativeToOtherLibrary("node"),
       atMost: 1.05,
     },
   ],
   limit:
-    "The number of commands to MongoDB decides the rate. The library commits simultaneous orders together, and their shipments too. The hand-written shops also commit shipments together, but need one transaction for each order.",
+    "The number of commands to MongoDB decides the rate. With `later`, the library commits simultaneous orders together, and their shipments too. The hand-written shops also commit shipments together, but need one transaction for each order, as the library does with awaited inserts.",
   warmUp: false,
   open: (options) =>
     openShops(
       options,
-      [LIBRARY, WITH_KEYS, ...PEERS.map(([peer]) => peer)],
+      [
+        LIBRARY,
+        WITH_KEYS,
+        ...PEERS.map(([peer]) => peer),
+        WITH_AWAIT,
+        POLLING_WITH_AWAIT,
+      ],
       LOAD,
       toFigures,
     ),

@@ -1,5 +1,6 @@
 // The benchmarks' example shop, with a hand-written outbox and inbox instead of the library. The variable RELAY selects
-// what publishes the outbox: `stream`, `polling` or `debezium`.
+// what publishes the outbox: `stream`, `polling` or `debezium`. With `separate`, it polls too, but sends the order and
+// its event with a command each, as the library does if the order's insert is awaited.
 
 import { randomUUID } from "node:crypto";
 import amqp from "amqplib";
@@ -33,18 +34,17 @@ await consumeChannel.prefetch(128);
 const { maxWireVersion } = await client.db("admin").command({ hello: 1 });
 
 /**
- * Inserts the documents in one transaction. Each argument is a pair of a collection and a document. MongoDB 8 (wire
- * version 25) takes all inserts in one command.
+ * Inserts the documents in one transaction. Each insert is a pair of a collection and a document. MongoDB 8 (wire
+ * version 25) can take all inserts in one command.
  */
-function insertTogether(...inserts) {
+function insertTogether(inserts, isOneCommand = maxWireVersion >= 25) {
   const models = inserts.map(([{ namespace }, document]) => ({
     name: "insertOne",
     namespace,
     document,
   }));
   const write = async (session) => {
-    if (maxWireVersion >= 25)
-      await client.bulkWrite(models, { session }).catch(throwCause);
+    if (isOneCommand) await client.bulkWrite(models, { session }).catch(throwCause);
     else
       for (const [collection, document] of inserts)
         await collection.insertOne(document, { session });
@@ -70,7 +70,13 @@ broker.createService({
         const head = { eventId: randomUUID(), eventType: "order.placed" };
         const body = JSON.stringify({ ...head, payload: { orderId, sku } });
         const row = { _id: head.eventId, eventType: head.eventType, body };
-        await insertTogether([orders.collection("orders"), { _id, sku }], [outbox, row]);
+        const inserts = [
+          [orders.collection("orders"), { _id, sku }],
+          [outbox, row],
+        ];
+        await (RELAY === "separate"
+          ? insertTogether(inserts, false)
+          : insertTogether(inserts));
         return { orderId };
       },
     },
@@ -88,10 +94,10 @@ async function ship(messages) {
     .filter(({ payload }) => payload.orderId);
   if (events.length === 0) return;
   try {
-    await insertTogether(
+    await insertTogether([
       ...events.map(({ eventId }) => [inbox, { _id: eventId, at: new Date() }]),
       ...events.map(({ payload }) => [shipments, payload]),
-    );
+    ]);
     for (const { payload } of events) recordShipment(payload.sku);
   } catch (error) {
     if (error.code !== 11_000) throw error;
@@ -124,6 +130,7 @@ const relays = {
     return () => Promise.all([stream.close(), reading]);
   },
   polling: async () => startPollingRelay(outbox, publishChannel, publish),
+  separate: () => relays.polling(),
   /** Starts nothing, because Debezium runs as a separate process. */
   async debezium() {
     return () => {};

@@ -46,9 +46,14 @@ const README_EDITS: readonly Edit[] = [
   [/const broker = .*/, 'export $& logLevel: "warn",'],
 ];
 
+/** Makes the README's program await its inserts, instead of using `later`. */
+const AWAIT_EDITS: readonly Edit[] = [[/(tx\.collection\("\w+"\))\.later/g, "await $1"]];
+/** Turns the README's program into that of a release before 1.8.0, which has no option `defaults`. */
+const OLD_RELEASE_EDITS: readonly Edit[] = [...AWAIT_EDITS, [/defaults: "1\.8",/, ""]];
+
 const instrument = (program: string, edits: readonly Edit[]): string =>
   edits.reduce((text, [find, replace]) => {
-    if (!find.test(text)) throw new Error(`The shop's program lacks ${find}.`);
+    if (text.search(find) < 0) throw new Error(`The shop's program lacks ${find}.`);
     return text.replace(find, replace);
   }, program);
 
@@ -89,10 +94,15 @@ async function install(folder: string, checkout: string): Promise<string> {
   const readmeProgram = /```js\n(.*?)await broker\.start/s.exec(
     read("mixins/README.md"),
   )?.[1];
+  const program = instrument(readmeProgram ?? "", README_EDITS);
+  const hasDefaults = readFileSync(join(checkout, "mixins/options.ts"), "utf8").includes(
+    "defaults?:",
+  );
   writeFileSync(
     join(folder, "readme.mjs"),
-    instrument(readmeProgram ?? "", README_EDITS),
+    instrument(program, hasDefaults ? [] : OLD_RELEASE_EDITS),
   );
+  writeFileSync(join(folder, "readme-await.mjs"), instrument(program, AWAIT_EDITS));
   writeFileSync(
     join(folder, "shop.mjs"),
     instrument(read("examples/shop/shop.mjs"), SHOP_EDITS),

@@ -19,6 +19,7 @@ const broker = new ServiceBroker({
   logLevel: "warn",
   middlewares: [
     backbone({
+      defaults: "1.8",
       mongoUrl: MONGO_URL,
       amqpUrl: AMQP_URL,
       database: (name) => `${DB_PREFIX}_${name}`,

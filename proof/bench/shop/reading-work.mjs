@@ -19,7 +19,7 @@ export async function placeOrder(tx, sku) {
     { $inc: { credit: -1 } },
   );
   if (modifiedCount === 0) throw new Error("No credit.");
-  await tx.collection("orders").insertOne({ _id: sku, customerId });
+  tx.collection("orders").later.insertOne({ _id: sku, customerId });
   return { sku, customerId };
 }
 

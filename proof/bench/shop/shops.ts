@@ -18,9 +18,11 @@ export const LIBRARY = "this library";
 /** The start of the variant's name for the commit that `--against` names. That commit's id is appended. */
 export const OTHER_LIBRARY = "this library at";
 export const WITH_KEYS = "this library with idempotency keys";
+export const WITH_AWAIT = "this library with awaited inserts";
 export const CHANNELS = "@moleculer/channels (can lose or repeat events)";
 export const BY_DEBEZIUM = "Debezium Server with an inbox";
 export const POLLING = "a polling outbox";
+export const POLLING_WITH_AWAIT = "a polling outbox with awaited inserts";
 export const BY_HAND = "a hand-written change stream (a restart loses events)";
 export const WITH_DEFAULTS = "this library with default options";
 export const IN_PLAIN_MODE = "this library with plain: true";
@@ -36,9 +38,11 @@ const PROGRAMS = {
   [IN_BULK]: { file: "reading-by-hand.mjs", key: "bulk" },
   [LIBRARY]: { file: "library.mjs", key: "library" },
   [WITH_KEYS]: { file: "library.mjs", key: "keys" },
+  [WITH_AWAIT]: { file: "library.mjs", key: "await" },
   [CHANNELS]: { file: "channels.mjs", key: "channels" },
   [BY_DEBEZIUM]: { file: "by-hand.mjs", key: DEBEZIUM },
   [POLLING]: { file: "by-hand.mjs", key: "polling" },
+  [POLLING_WITH_AWAIT]: { file: "by-hand.mjs", key: "separate" },
   [BY_HAND]: { file: "by-hand.mjs", key: "stream" },
 };
 type ShopName = keyof typeof PROGRAMS;
