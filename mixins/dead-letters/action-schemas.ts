@@ -9,11 +9,11 @@ import { bulkActionSchemas } from "./bulk-action-schemas.ts";
 import {
   DeadLetterId,
   filterFields,
+  filterText,
   page,
   pagingFields,
   replayFields,
   Status,
-  shortText,
 } from "./fields.ts";
 
 const SourceLocation = Type.String({
@@ -151,9 +151,9 @@ export const deadLetterSchemas = {
   restore: { params: idParams, result: DeadLetterDetail },
   audit: {
     params: {
-      consumer: Type.Optional(shortText),
+      consumer: filterFields.consumer,
       deadLetterId: Type.Optional(DeadLetterId),
-      actorId: Type.Optional(shortText),
+      actorId: Type.Optional(filterText("Only the steps that this operator has taken.")),
       step: Type.Optional(AuditStep),
       ...pagingFields,
     },

@@ -5,14 +5,21 @@ import { pageOf } from "../contracts/schema/paging.ts";
 
 export const page = pageOf;
 
-export const shortText = reference(1, 500);
+export const filterText = (description: string) => reference(1, 500, description);
 export const Status = oneOf("open", "replaying", "resolved", "discarded");
-/** The id of a dead letter, in the form `{consumer}:{eventId}`. */
-export const DeadLetterId = reference(3, 200);
+export const DeadLetterId = reference(
+  3,
+  200,
+  "The id of a dead letter. It usually has the form `{consumer}:{eventId}`.",
+);
 
 export const filterFields = {
-  consumer: Type.Optional(shortText),
-  eventType: Type.Optional(shortText),
+  consumer: Type.Optional(
+    filterText(
+      "Only dead letters of this consumer, which is the service that failed to handle the event.",
+    ),
+  ),
+  eventType: Type.Optional(filterText("Only dead letters with exactly this event type.")),
   fingerprint: Type.Optional(Type.String({ minLength: 1, maxLength: 1200 })),
   status: Type.Optional(Status),
 };

@@ -35,19 +35,19 @@ export const text = (maxLength: number) =>
     maxLength,
     format: "text",
     description:
-      "Text of one or more lines. It must contain visible characters; control characters other than tab and line breaks are refused.",
+      "Text of one or more lines. It must contain visible characters; control characters other than tab and line breaks are rejected.",
   });
 
 /**
  * Returns the schema of an identifier that may contain UUIDs, such as a correlation id. Those UUIDs are converted to
  * lower case.
  */
-export const reference = (minLength: number, maxLength: number) =>
+export const reference = (minLength: number, maxLength: number, description?: string) =>
   Type.String({
     minLength,
     maxLength,
     format: "reference",
-    description: "UUIDs in it are not case-sensitive.",
+    ...(description !== undefined && { description }),
   });
 
 export const oneOf = <const T extends readonly [string, ...string[]]>(...words: T) =>

@@ -43,7 +43,8 @@ export function buildOpenApiDocument(contracts: readonly Contract[]): JsonObject
       version: "1",
       description:
         "Lists use cursors for paging. Errors are problem+json (RFC 9457) with a fixed `code` and the `requestId`. " +
-        "Send a resource's ETag in `If-Match` to change it only if it still has that version.",
+        "Send a resource's ETag in `If-Match` to change it only if it still has that version. " +
+        "UUIDs are not case-sensitive, even as part of a longer id such as that of a dead letter.",
     },
     servers: [{ url: "/" }],
     tags: [...new Set(["health", ...routes.map((route) => route.service)])].map(

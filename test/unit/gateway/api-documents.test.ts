@@ -90,6 +90,13 @@ describe("the OpenAPI document", () => {
     );
   });
 
+  it("says once, in its introduction, that UUIDs are not case-sensitive", () => {
+    const findRule = (part: unknown) =>
+      JSON.stringify(part).match(/UUIDs[^."]*case-sensitive/g);
+    expect(findRule(document.info)).toHaveLength(1);
+    expect(findRule(document)).toHaveLength(1);
+  });
+
   it("a request body lists only the fields that are sent in the body", () => {
     const rename = (
       buildOpenApiDocument([things]).paths as Record<string, Record<string, JsonObject>>
