@@ -12,10 +12,11 @@ import {
   Time,
 } from "#shared/fields";
 import { settings } from "./contract-settings.ts";
-import { sagaActions, sagaEvents } from "./saga/contract.ts";
+import { SagaReference, sagaActions, sagaEvents } from "./saga/contract.ts";
 import { InterventionSchema, SagaKindSchema, WaitSchema } from "./saga/schemas.ts";
 
-const FilterText = reference(1, 200);
+const filterText = (description: string) => Type.Optional(reference(1, 200, description));
+const EventTypeFilter = filterText("Only this event type, such as `unit.updated`.");
 
 const eventFields = {
   eventId: Type.String(),
@@ -161,9 +162,13 @@ export const analytics = defineContract({
       summary: "List events, newest first",
       access: "observer",
       params: {
-        eventType: Type.Optional(FilterText),
-        correlationId: Type.Optional(FilterText),
-        aggregateId: Type.Optional(FilterText),
+        eventType: EventTypeFilter,
+        correlationId: filterText(
+          "Only events with this correlation id. The events that a request causes have its `X-Request-Id` as their correlation id.",
+        ),
+        aggregateId: filterText(
+          "Only events about the object with this id, such as a ticket or a booking.",
+        ),
         ...timeRange,
         ...pagingParams,
       },
@@ -182,7 +187,7 @@ export const analytics = defineContract({
       summary:
         "Show all events of a correlation id in order, and the steps of the booking, job or house fee they belong to",
       access: "observer",
-      params: { correlationId: FilterText },
+      params: { correlationId: SagaReference },
       result: Type.Object({
         correlationId: Type.String(),
         items: Type.Array(LoggedEvent),
@@ -196,7 +201,7 @@ export const analytics = defineContract({
       summary:
         "List the changes in a building, newest first: units, codes, contacts, roles and residents",
       access: "manager",
-      params: { id: Id, action: Type.Optional(FilterText), ...pagingParams },
+      params: { id: Id, action: EventTypeFilter, ...pagingParams },
       result: pageOf(
         Type.Object({
           id: Id,
@@ -250,8 +255,8 @@ export const analytics = defineContract({
       summary: "Count events by day, building and type",
       access: "observer",
       params: {
-        buildingId: Type.Optional(FilterText),
-        eventType: Type.Optional(FilterText),
+        buildingId: filterText("Only the counts of this building."),
+        eventType: EventTypeFilter,
         ...timeRange,
         ...pagingParams,
       },

@@ -28,7 +28,13 @@ export const sagaEvents = {
   "saga.compensated": interventionEvent,
 };
 
-const interventionParams = { correlationId: reference(1, 200), reason: text(500) };
+export const SagaReference = reference(
+  1,
+  200,
+  "The correlation id of a request (its `X-Request-Id`), or the id of a booking, quote or invoice.",
+);
+
+const interventionParams = { correlationId: SagaReference, reason: text(500) };
 
 export const sagaActions = {
   listStuckSagas: action({
