@@ -288,7 +288,7 @@ export const SuggestionsSchema = Type.Object({
       accountId: Id,
       name: Type.String(),
       unitIds: Type.Array(Id, {
-        description: "The flats for which the payer was charged.",
+        description: "The units for which the payer was charged.",
       }),
       open: Amount,
       invoiceId: nullable(Id),
@@ -389,7 +389,7 @@ export const transferFilter = {
 
 export const statementActions = {
   getBankAccount: action({
-    summary: "The first day and the opening balance of a building's bank account",
+    summary: "Show the first day and the opening balance of a building's bank account",
     access: "manager",
     params: byId,
     result: BankAccountSchema,
@@ -417,14 +417,14 @@ export const statementActions = {
     }),
   }),
   listStatements: action({
-    summary: "Imported statements of a building",
+    summary: "List the imported statements of a building",
     access: "manager",
     params: { id: Id, ...pagingParams },
     result: pageOf(StatementSchema),
     rest: { method: "GET", path: "/buildings/{id}/statements" },
   }),
   getStatement: action({
-    summary: "One imported statement",
+    summary: "Show an imported bank statement",
     access: "manager",
     params: byId,
     result: StatementSchema,
@@ -439,7 +439,8 @@ export const statementActions = {
     rest: command("/statements/{id}/withdraw"),
   }),
   listTransfers: action({
-    summary: "The entries of a building's bank account; `open` ones await a decision",
+    summary:
+      "List the entries of a building's bank account; `open` ones await a decision",
     access: "manager",
     params: {
       id: Id,
@@ -458,7 +459,8 @@ export const statementActions = {
     rest: command("/transfers/{id}/match"),
   }),
   suggestForTransfer: action({
-    summary: "Whose money a transfer might be",
+    summary:
+      "Suggest the payer accounts, recorded payments or earlier credits that a bank transfer may belong to",
     access: "manager",
     params: byId,
     result: SuggestionsSchema,
@@ -477,7 +479,7 @@ export const statementActions = {
   }),
   confirmTransfer: action({
     summary:
-      "Say that a transfer is money that was recorded before, so that it counts once",
+      "Match a transfer to payments that were already recorded, so that the money counts only once",
     access: "manager",
     params: {
       id: Id,
@@ -493,15 +495,14 @@ export const statementActions = {
   }),
   returnTransfer: action({
     summary:
-      "Say which credit a debit takes back. What that has paid is open again, and the rest of the debit is the bank's fee",
+      "Book a debit as the return of an earlier credit. The debts that the credit has paid are open again, and the rest of the debit is the bank's fee",
     access: "manager",
     params: { id: Id, creditId: Id },
     result: TransferSchema,
     rest: command("/transfers/{id}/return"),
   }),
   bookTransferAsCash: action({
-    summary:
-      "Say that a credit is the building's cash that was paid in, or a debit cash that was taken out",
+    summary: "Book a transfer as a deposit or withdrawal of the building's own cash",
     access: "manager",
     params: byId,
     result: TransferSchema,
@@ -523,7 +524,7 @@ export const statementActions = {
   }),
   keepTransfer: action({
     summary:
-      "Say that a transfer is booked in the right building, although it fits another",
+      "Confirm that a transfer is booked in the right building, although it also fits another building. This clears its `doubt`",
     access: "manager",
     params: byId,
     result: TransferSchema,

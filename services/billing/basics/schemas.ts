@@ -2,7 +2,9 @@
 import Type from "typebox";
 import { described, Id, nullable, text } from "#shared/fields";
 
-export const Amount = Type.Integer({ description: "Minor units of the currency." });
+export const Amount = Type.Integer({
+  description: "An amount in minor units of the currency, such as cents.",
+});
 
 export const Currency = Type.String({
   description: "An ISO 4217 currency code, such as EUR.",

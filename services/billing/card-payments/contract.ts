@@ -141,7 +141,7 @@ const webhookAction = (provider: string, header: string) =>
 
 export const paymentActions = {
   listPayments: action({
-    summary: "The caller's payments; managers also see those of their buildings",
+    summary: "List the caller's payments; managers also see those of their buildings",
     access: "user",
     params: {
       buildingId: Type.Optional(Id),
@@ -153,7 +153,7 @@ export const paymentActions = {
     rest: { method: "GET", path: "/payments" },
   }),
   getPayment: action({
-    summary: "One payment",
+    summary: "Show a payment",
     access: "user",
     params: byId,
     result: PaymentSchema,
@@ -161,7 +161,7 @@ export const paymentActions = {
   }),
   confirmPayment: action({
     summary:
-      "Start paying: the response says where to pay. Card details go only to the payment provider",
+      "Start to pay a payment. The response says where to pay; card details go only to the payment provider",
     access: "user",
     params: byId,
     result: StartedPaymentSchema,
@@ -187,7 +187,8 @@ export const paymentActions = {
     rest: creation("/payments/{id}/refunds", "/payments/{paymentId}/refunds"),
   }),
   previewRefund: action({
-    summary: "What the payer gets back without a further refund",
+    summary:
+      "Show how much of a payment is already due to be refunded, before you create another refund",
     access: "manager",
     params: byId,
     result: Type.Object({
@@ -203,7 +204,7 @@ export const paymentActions = {
     rest: { method: "GET", path: "/payments/{id}/refund-preview" },
   }),
   listRefunds: action({
-    summary: "The refunds of a payment, including pending ones",
+    summary: "List the refunds of a payment, including pending ones",
     access: "user",
     params: { id: Id, ...pagingParams },
     result: pageOf(RefundSchema),

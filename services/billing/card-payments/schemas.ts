@@ -49,7 +49,7 @@ export const PaymentSchema = Type.Object({
   returnedAmount: Type.Optional(
     Type.Integer({
       description:
-        "The amount that the payer's bank has taken back through a bounced debit or a lost dispute, in minor units. The payer owes it again.",
+        "The amount that the payer's bank has reclaimed through a bounced debit or a lost dispute, in minor units. The payer owes it again.",
     }),
   ),
   dispute: nullable(DisputeStatusSchema),

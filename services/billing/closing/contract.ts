@@ -107,7 +107,7 @@ export const periodEvents = {
 export const periodActions = {
   checkPeriod: action({
     summary:
-      "What speaks against closing the books up to a day: a difference to the bank, waiting transfers, uncharged or wrong fees",
+      "Check the books up to a day before closing them. It reports differences from the bank's balance, transfers that await a decision, and uncharged or wrong fees",
     access: "manager",
     params: { id: Id, until: described(Day, "The last day to check.") },
     result: PeriodCheckSchema,
@@ -115,7 +115,7 @@ export const periodActions = {
   }),
   closePeriod: action({
     summary:
-      "Close a building's books up to a day, for ever. What arrives later for these days is booked on the first open day",
+      "Close a building's books up to a day, permanently. Later entries for these days are booked on the first open day",
     access: "manager",
     params: {
       id: Id,
@@ -125,7 +125,7 @@ export const periodActions = {
     rest: { method: "POST", path: "/buildings/{id}/periods", status: 201 },
   }),
   listPeriods: action({
-    summary: "The closed periods of a building, the latest first",
+    summary: "List the closed periods of a building, latest first",
     access: "manager",
     params: { id: Id, ...pagingParams },
     result: pageOf(PeriodSchema),

@@ -21,7 +21,7 @@ export const connectSchemas = {
 
 export const connectActions = {
   getBuildingAccount: action({
-    summary: "A building's own account at the payment provider",
+    summary: "Show a building's own account at the payment provider",
     access: "manager",
     params: byId,
     result: ConnectedAccountSchema,
@@ -37,7 +37,7 @@ export const connectActions = {
   }),
   getConnectedAccount: action({
     summary:
-      "The caller's account at the payment provider, to which their earnings are transferred",
+      "Show the caller's account at the payment provider, to which their earnings are transferred",
     access: "user",
     params: {},
     result: ConnectedAccountSchema,
@@ -53,7 +53,7 @@ export const connectActions = {
   }),
   listProviderPayouts: action({
     summary:
-      "What the payment provider has paid out to the bank for a building, newest first",
+      "List what the payment provider has paid out to the bank for a building, newest first",
     access: "manager",
     params: { id: Id, ...pagingParams },
     result: pageOf(ProviderPayoutSchema),
@@ -61,7 +61,7 @@ export const connectActions = {
   }),
   listProviderTransfers: action({
     summary:
-      "Transfers of a building's payout runs to service providers' connected accounts, newest first",
+      "List the transfers of a building's payout runs to service providers' connected accounts, newest first",
     access: "manager",
     params: { id: Id, ...pagingParams },
     result: pageOf(ProviderTransferSchema),

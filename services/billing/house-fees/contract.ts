@@ -128,21 +128,22 @@ const correctionParams = {
 
 export const feeActions = {
   createPlan: action({
-    summary: "Plan what the units of a building owe every month, quarter or year",
+    summary:
+      "Create a charge plan, which says what the units of a building owe every month, quarter or year",
     access: "manager",
     params: { id: Id, ...PlanInputSchema.properties },
     result: PlanSchema,
     rest: creation("/buildings/{id}/charge-plans", "/charge-plans/{id}"),
   }),
   listPlans: action({
-    summary: "The charge plans of a building",
+    summary: "List the charge plans of a building",
     access: "manager",
     params: buildingListParams,
     result: pageOf(PlanSchema),
     rest: { method: "GET", path: "/buildings/{id}/charge-plans" },
   }),
   getPlan: action({
-    summary: "One charge plan",
+    summary: "Show a charge plan",
     access: "manager",
     params: byId,
     result: PlanSchema,
@@ -158,7 +159,7 @@ export const feeActions = {
   }),
   putUnitAmounts: action({
     summary:
-      "Give units their own amounts in a plan from a period on. What the other units pay stays as it is",
+      "Set individual amounts for units in a charge plan, starting with a given period. The amounts of the other units don't change",
     access: "manager",
     params: {
       ...periodParams,
@@ -168,7 +169,8 @@ export const feeActions = {
     rest: { method: "PUT", path: "/charge-plans/{id}/unit-amounts" },
   }),
   previewPlan: action({
-    summary: "Who would owe what for a period; nothing is written",
+    summary:
+      "Preview who would owe what for a period of a charge plan. Nothing is stored",
     access: "manager",
     params: periodParams,
     result: PreviewSchema,
@@ -176,21 +178,21 @@ export const feeActions = {
   }),
   createRun: action({
     summary:
-      "Draft the invoices of a period. Repeating it adds missing invoices and replaces outdated drafts",
+      "Create a charge run, which drafts the invoices of a period. Repeating the request adds missing invoices and replaces outdated drafts",
     access: "manager",
     params: periodParams,
     result: RunSchema,
     rest: creation("/charge-plans/{id}/runs", "/charge-runs/{id}", { perMinute: 120 }),
   }),
   listRuns: action({
-    summary: "The runs of a building's charge plans",
+    summary: "List the runs of a building's charge plans",
     access: "manager",
     params: buildingListParams,
     result: pageOf(RunSchema),
     rest: { method: "GET", path: "/buildings/{id}/charge-runs" },
   }),
   getRun: action({
-    summary: "One run and its progress",
+    summary: "Show a charge run and its progress",
     access: "manager",
     params: byId,
     result: RunSchema,
@@ -205,7 +207,8 @@ export const feeActions = {
     rest: command("/charge-runs/{id}/issue"),
   }),
   redraftRun: action({
-    summary: "Replace all drafts of a run by what its plan says today",
+    summary:
+      "Replace all drafts of a run with new ones, calculated from the current charge plan",
     access: "manager",
     params: byId,
     result: RunSchema,
@@ -220,7 +223,7 @@ export const feeActions = {
   }),
   creditRun: action({
     summary:
-      "Take back a whole run: its drafts are discarded, and its invoices credited in the background. What was paid becomes credit",
+      "Reverse a whole charge run: its drafts are discarded, and its invoices are credited in the background. What was paid becomes credit",
     access: "manager",
     params: { id: Id, reason: Reason },
     result: RunSchema,
@@ -228,7 +231,7 @@ export const feeActions = {
   }),
   printRun: action({
     summary:
-      "One PDF with the issued invoices of a run whose payers have neither a login nor an e-mail address",
+      "Download one PDF with the issued invoices of a run whose payers have neither a user account nor an e-mail address",
     access: "manager",
     params: byId,
     result: Type.Unknown(),
@@ -242,7 +245,7 @@ export const feeActions = {
   }),
   listFeeCorrections: action({
     summary:
-      "Fees that differ from what is owed after a move or a change of a flat, and what replaces them; nothing is written",
+      "List the fees that differ from what is owed after a move or a change to a unit, and the charges that would replace them. Nothing is stored",
     access: "manager",
     params: correctionParams,
     result: Type.Object(correctionFields),
@@ -250,7 +253,7 @@ export const feeActions = {
   }),
   correctFees: action({
     summary:
-      "Credit the fees that differ from what is owed, and charge the right ones: all, those of a unit or a run, or the named invoices",
+      "Correct the fees that differ from what is owed, by crediting them and charging the right ones. You can limit this to a unit, a run or certain invoices",
     access: "manager",
     params: {
       ...correctionParams,
@@ -305,7 +308,8 @@ export const feeActions = {
     rest: { method: "PUT", path: "/buildings/{id}/fee-units" },
   }),
   listFeeUnits: action({
-    summary: "Shares, areas and payers of units, where they were set",
+    summary:
+      "List the units for which a share, an area or payers have been set, with these values",
     access: "manager",
     params: buildingListParams,
     result: pageOf(FeeUnitSchema),

@@ -98,7 +98,7 @@ const uploadRoute = {
 export const sheetActions = {
   importOpeningBalances: action({
     summary:
-      "Enter the payers' debts and credit from the earlier system, from JSON, CSV or .xlsx with the columns unit and amount",
+      "Import the payers' debts and credit from the earlier system, from JSON, CSV or .xlsx with the columns unit and amount",
     access: "manager",
     params: {
       id: Id,
@@ -138,7 +138,7 @@ export const sheetActions = {
   }),
   importUnitAmounts: action({
     summary:
-      "Give units their own amounts in a plan from a period on, from JSON, CSV or .xlsx with the columns unit and amount",
+      "Import individual amounts for units in a charge plan, starting with a given period, from JSON, CSV or .xlsx with the columns unit and amount",
     access: "manager",
     params: {
       id: Id,

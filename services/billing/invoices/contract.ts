@@ -93,7 +93,7 @@ const buildingId = Type.Optional(Id);
 export const invoicingActions = {
   listInvoices: action({
     summary:
-      "The caller's invoices and credit notes, as payer or provider; managers also see those of their buildings, including drafts",
+      "List the caller's invoices and credit notes, as payer or provider; managers also see those of their buildings, including drafts",
     access: "user",
     params: {
       buildingId,
@@ -104,21 +104,21 @@ export const invoicingActions = {
     rest: { method: "GET", path: "/invoices" },
   }),
   getInvoice: action({
-    summary: "One invoice",
+    summary: "Show an invoice",
     access: "user",
     params: byId,
     result: InvoiceSchema,
     rest: { method: "GET", path: "/invoices/{id}" },
   }),
   getInvoicePdf: action({
-    summary: "An issued invoice as a PDF, which never changes",
+    summary: "Download an issued invoice as a PDF. The file never changes",
     access: "user",
     params: byId,
     result: Type.Unknown(),
     rest: { method: "GET", path: "/invoices/{id}.pdf", download: true },
   }),
   getInvoiceXml: action({
-    summary: "An issued invoice as an electronic invoice: EN 16931 in UBL 2.1",
+    summary: "Download an issued invoice as an electronic invoice: EN 16931 in UBL 2.1",
     access: "user",
     params: byId,
     result: Type.Unknown(),
@@ -126,7 +126,7 @@ export const invoicingActions = {
   }),
   getLinkedInvoice: action({
     summary:
-      "The PDF linked from an e-mail, without a login. The link expires after 90 days",
+      "Download an invoice's PDF by the link in an e-mail, without an access token. The link expires after 90 days",
     access: "public",
     params: { token: Type.String({ minLength: 1, maxLength: 200 }) },
     result: Type.Unknown(),
@@ -200,7 +200,7 @@ export const invoicingActions = {
     rest: creation("/invoices/{id}/credit-notes", "/invoices/{id}"),
   }),
   getBillingSettings: action({
-    summary: "A building's billing settings",
+    summary: "Show a building's billing settings",
     access: "manager",
     params: byId,
     result: SettingsSchema,

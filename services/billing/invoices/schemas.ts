@@ -280,8 +280,10 @@ export const searchParams = {
     ),
   ),
   payerId: Type.Optional(Id),
-  accountId: Type.Optional(described(Id, "The payer account.")),
-  runId: Type.Optional(described(Id, "The charge run that drafted them.")),
+  accountId: Type.Optional(described(Id, "Only the invoices of this payer account.")),
+  runId: Type.Optional(
+    described(Id, "Only the invoices that this charge run has drafted."),
+  ),
   number: Type.Optional(described(line(60), "The whole number, such as ROSE-2026-17.")),
   q: Type.Optional(described(line(100), "A part of the number, or of the buyer's name.")),
   issuedFrom: FromTime,

@@ -59,7 +59,8 @@ export const billSchemas = { JobBill: BillSchema };
 
 export const billActions = {
   listJobBills: action({
-    summary: "What a building owes for the jobs that it has ordered on account",
+    summary:
+      "List a building's bills for the jobs that it has ordered on account, which it pays later by bank transfer",
     access: "manager",
     params: { id: Id, status: Type.Optional(StatusSchema), ...pagingParams },
     result: pageOf(BillSchema),
@@ -67,14 +68,14 @@ export const billActions = {
   }),
   settleJobBill: action({
     summary:
-      "Confirm that the payment of a job on account is in an imported bank statement, where it was not recognised",
+      "Mark a job's bill as paid, if its payment is in an imported bank statement but was not recognised",
     access: "manager",
     params: byId,
     result: BillSchema,
     rest: command("/job-bills/{id}/settle"),
   }),
   reopenJobBill: action({
-    summary: "Say that a job on account is not paid after all",
+    summary: "Mark a job's bill as unpaid again",
     access: "manager",
     params: byId,
     result: BillSchema,

@@ -66,7 +66,7 @@ export const manualActions = {
     rest: { method: "POST", path: "/invoices/{id}/receipts", status: 201 },
   }),
   listReceipts: action({
-    summary: "The manually recorded payments of an invoice",
+    summary: "List the manually recorded payments of an invoice",
     access: "user",
     params: { id: Id, ...pagingParams },
     result: pageOf(ReceiptSchema),

@@ -70,7 +70,7 @@ export const opsActions = {
   billingState: action({
     ...observer,
     summary:
-      "Billing overview: payments by status, stuck payments, failed refunds, webhooks, and whether the ledger balances",
+      "Show the state of billing: payments by status, stuck payments, failed refunds, webhooks, and whether the ledger balances",
     params: {},
     result: Type.Object({
       payments: Type.Array(
@@ -100,7 +100,7 @@ export const opsActions = {
   }),
   trialBalance: action({
     ...observer,
-    summary: "The trial balance of one building or all, up to a date",
+    summary: "Show the trial balance of one building or of all buildings, up to a date",
     params: {
       buildingId: Type.Optional(Id),
       date: Type.Optional(
@@ -160,7 +160,7 @@ export const opsActions = {
   listStuckPayments: action({
     ...observer,
     summary:
-      "Payments that should have ended by now, or have neither bought anything nor been refunded, with the reason",
+      "List the stuck payments, each with the reason. They should have ended by now, or the payer got neither a booking or job nor a refund",
     params: paymentFilters,
     result: pageOf(
       Type.Object({
@@ -200,7 +200,7 @@ export const opsActions = {
   }),
   listAllRefunds: action({
     ...observer,
-    summary: "Refunds of all payments, for instance those that have failed",
+    summary: "List the refunds of all payments, for example those that have failed",
     params: { status: Type.Optional(RefundStatusSchema), ...buildingFilters },
     result: pageOf(RefundSchema),
     rest: { method: "GET", path: `${BASE_PATH}/refunds` },
@@ -221,7 +221,8 @@ export const opsActions = {
   }),
   listWebhooks: action({
     ...observer,
-    summary: "Webhooks of payment providers, newest first, and what they led to",
+    summary:
+      "List the webhooks received from payment providers with their status, newest first",
     params: {
       status: Type.Optional(oneOf("received", "handled", "ignored")),
       ...dayFilters,

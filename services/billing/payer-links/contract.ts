@@ -80,7 +80,7 @@ export const linkEvents = {
 export const linkActions = {
   listPayerLinks: action({
     summary:
-      "For a manager to decide: logins and accounts that only a name connects, and accounts that a corrected name may have split",
+      "List the links between users and payer accounts that are based only on a name, and the accounts that a corrected name may have split, for a manager to decide",
     access: "manager",
     params: byId,
     result: Type.Object({
@@ -91,14 +91,14 @@ export const linkActions = {
   }),
   previewUnlink: action({
     summary:
-      "The invoices and payments that can go with a login when it loses the account",
+      "List the invoices and payments that can move to a user's new payer account when the user is unlinked from this one",
     access: "manager",
     params: byId,
     result: Type.Object({ items: Type.Array(MovableSchema) }),
     rest: { method: "GET", path: "/payer-accounts/{id}/unlink-preview" },
   }),
   unlinkPayerAccount: action({
-    summary: "Take an account away from a login, or reject the suggestion to link them",
+    summary: "Unlink a payer account from a user, or reject the suggestion to link them",
     access: "manager",
     params: {
       id: Id,

@@ -47,7 +47,7 @@ const buildCreateRoute = (name: string) =>
 
 export const payerActions = {
   listPayerAccounts: action({
-    summary: "A building's payer accounts with their balances",
+    summary: "List a building's payer accounts with their balances",
     access: "manager",
     params: {
       id: Id,
@@ -66,7 +66,7 @@ export const payerActions = {
     rest: { method: "GET", path: "/buildings/{id}/payer-accounts" },
   }),
   listOwnPayerAccounts: action({
-    summary: "The caller's own accounts with their balances, one for each building",
+    summary: "List the caller's own accounts with their balances, one for each building",
     access: "user",
     params: pagingParams,
     result: pageOf(AccountSchema),
@@ -91,14 +91,15 @@ export const payerActions = {
     rest: creation("/buildings/{id}/payer-accounts", ACCOUNT_PATH),
   }),
   getPayerAccount: action({
-    summary: "One payer account with its balance",
+    summary: "Show a payer account with its balance",
     access: "user",
     params: byId,
     result: AccountSchema,
     rest: { method: "GET", path: ACCOUNT_PATH },
   }),
   updatePayerAccount: action({
-    summary: "Change a payer's name, addresses or IBANs, or give the account to a login",
+    summary:
+      "Change a payer's name, addresses or IBANs, or link the payer account to a user",
     access: "manager",
     params: {
       id: Id,
@@ -120,7 +121,7 @@ export const payerActions = {
     rest: { method: "PATCH", path: ACCOUNT_PATH },
   }),
   mergePayerAccounts: action({
-    summary: "Move everything from a second account of the same payer into this one",
+    summary: "Merge a second account of the same payer into this account",
     access: "manager",
     params: {
       id: Id,
@@ -133,21 +134,22 @@ export const payerActions = {
     rest: command(`${ACCOUNT_PATH}/merge`),
   }),
   getAccountStatement: action({
-    summary: "A statement of account between two days, both included",
+    summary: "Show a statement of account between two days, both included",
     access: "user",
     params: statementParams,
     result: AccountStatementSchema,
     rest: { method: "GET", path: `${ACCOUNT_PATH}/statement` },
   }),
   printAccountStatement: action({
-    summary: "A statement of account as a PDF",
+    summary: "Download a statement of account as a PDF",
     access: "user",
     params: { ...statementParams, language: Type.Optional(LanguageSchema) },
     result: Type.Unknown(),
     rest: { method: "GET", path: `${ACCOUNT_PATH}/statement.pdf`, download: true },
   }),
   listAccountItems: action({
-    summary: "An account's receipts, opening balance, repayments, returns and write-offs",
+    summary:
+      "List an account's receipts, opening balance, repayments, returns and write-offs",
     access: "user",
     params: { id: Id, ...pagingParams },
     result: pageOf(ItemSchema),
@@ -237,7 +239,8 @@ export const payerActions = {
     rest: command("/account-items/{id}/reverse"),
   }),
   listAllocations: action({
-    summary: "Which receipt of an account pays which invoice",
+    summary:
+      "List the allocations of a payer account, which say which receipt pays which debt",
     access: "user",
     params: {
       id: Id,

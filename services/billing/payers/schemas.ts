@@ -75,7 +75,7 @@ export const AccountSchema = Type.Object({
   address: Type.String(),
   email: nullable(Type.String()),
   ibans: Type.Array(Type.String()),
-  unitIds: Type.Array(Id, { description: "The flats for which the payer was charged." }),
+  unitIds: Type.Array(Id, { description: "The units for which the payer was charged." }),
   balances: Type.Array(BalanceSchema, {
     description: "One balance for each currency in which the account has entries.",
   }),
@@ -95,7 +95,10 @@ export const ItemSchema = Type.Object({
   currency: Currency,
   amount: Amount,
   takenBack: described(Amount, "The part that was refunded, returned or reversed."),
-  open: described(Amount, "The part that is neither taken back nor allocated."),
+  open: described(
+    Amount,
+    "The part that is neither in `takenBack` nor allocated to a debt.",
+  ),
   isManual: Type.Boolean({ description: "Whether a manager has recorded the item." }),
   note: nullable(
     described(Type.String(), "A manager's note. It is returned only to managers."),

@@ -43,7 +43,7 @@ export const payoutSchemas = { PayoutAccount: AccountSchema, PayoutRun: RunSchem
 
 export const payoutActions = {
   getPayoutAccount: action({
-    summary: "The caller's bank account for payouts",
+    summary: "Show the caller's bank account for payouts",
     access: "user",
     params: {},
     result: AccountSchema,
@@ -57,15 +57,14 @@ export const payoutActions = {
     rest: { method: "PUT", path: "/payout-account" },
   }),
   listEarnings: action({
-    summary: "What the caller earns with jobs, newest first",
+    summary: "List the caller's earnings from jobs, newest first",
     access: "user",
     params: { status: Type.Optional(EarningStatusSchema), ...pagingParams },
     result: pageOf(EarningSchema),
     rest: { method: "GET", path: "/earnings" },
   }),
   exportEarnings: action({
-    summary:
-      "A statement of what the caller has earned, for spreadsheets: at most 10,000 jobs, the newest",
+    summary: "Export the caller's earnings from the newest 10,000 jobs as CSV",
     access: "user",
     params: { from: Type.Optional(Time), to: Type.Optional(Time), ...csvParams },
     result: Type.Object({ csv: Type.String(), omitted: Type.Optional(Type.Integer()) }),
@@ -78,7 +77,7 @@ export const payoutActions = {
   }),
   printEarnings: action({
     summary:
-      "The caller's earnings as a PDF: the newest 1,000 jobs at most, with their total",
+      "Download the caller's earnings from the newest 1,000 jobs as a PDF, with their total",
     access: "user",
     params: {
       from: Type.Optional(Time),
@@ -89,7 +88,8 @@ export const payoutActions = {
     rest: { method: "GET", path: "/earnings.pdf", download: true },
   }),
   createPayoutRun: action({
-    summary: "Pay a building's providers the earnings that can no longer be disputed",
+    summary:
+      "Create a payout run, which pays a building's providers the earnings that can no longer be disputed",
     access: "manager",
     params: {
       ...byId,
@@ -107,7 +107,7 @@ export const payoutActions = {
   }),
   previewPayoutRun: action({
     summary:
-      "The jobs whose earnings are due, and how a payout run would pay them; nothing is written",
+      "List the jobs whose earnings are due, and how a payout run would pay them. Nothing is stored",
     access: "manager",
     params: byId,
     result: Type.Object({
@@ -137,14 +137,14 @@ export const payoutActions = {
     rest: { method: "GET", path: "/buildings/{id}/payout-preview" },
   }),
   listPayoutRuns: action({
-    summary: "Payout runs of a building",
+    summary: "List the payout runs of a building",
     access: "manager",
     params: { id: Id, ...pagingParams },
     result: pageOf(RunSchema),
     rest: { method: "GET", path: "/buildings/{id}/payout-runs" },
   }),
   getPayoutRun: action({
-    summary: "One payout run",
+    summary: "Show a payout run",
     access: "manager",
     params: byId,
     result: RunSchema,
@@ -152,7 +152,7 @@ export const payoutActions = {
   }),
   getPayoutRunXml: action({
     summary:
-      "A payout run as a SEPA credit transfer file (pain.001) for the building's bank",
+      "Download a payout run as a SEPA credit transfer file (pain.001) for the building's bank",
     access: "manager",
     params: byId,
     result: Type.Unknown(),
@@ -164,7 +164,7 @@ export const payoutActions = {
     },
   }),
   getPayoutRunCsv: action({
-    summary: "A payout run for spreadsheets",
+    summary: "Export a payout run as CSV",
     access: "manager",
     params: { id: Id, ...csvParams },
     result: Type.Object({ csv: Type.String() }),

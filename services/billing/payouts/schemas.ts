@@ -26,7 +26,7 @@ export const EarningSchema = Type.Object({
     description: "The customer's payment less refunds, in minor units.",
   }),
   commission: Type.Integer({
-    description: "The part of the amount that stays with the platform.",
+    description: "The part of the amount that the building keeps.",
   }),
   net: Type.Integer({
     description: "What the service provider gets: `amount` minus `commission`.",

@@ -64,7 +64,7 @@ export const FoundPayersSchema = Type.Object({
 
 export const portfolioActions = {
   listAllDebtors: action({
-    summary: "The debtors of all the caller's buildings, overdue ones first",
+    summary: "List the debtors of all the caller's buildings, overdue ones first",
     access: "manager",
     params: {
       ...scopeParams,
@@ -98,13 +98,14 @@ export const portfolioActions = {
         Type.Object({ currency: Currency, open: Amount, overdue: Amount }),
       ),
       isIssuing: Type.Boolean({
-        description: "A run is still issuing invoices, so more debts may follow.",
+        description:
+          "True if a charge run is still issuing invoices, so that more debts may follow.",
       }),
     }),
     rest: { method: "GET", path: "/debtors" },
   }),
   listAllTransfers: action({
-    summary: "The entries of the bank accounts of all the caller's buildings",
+    summary: "List the entries of the bank accounts of all the caller's buildings",
     access: "manager",
     params: { ...scopeParams, ...transferFilter, ...pagingParams },
     result: Type.Object({
@@ -114,7 +115,7 @@ export const portfolioActions = {
           "True if a statement is still being matched, so that the list may still change.",
       }),
       hasDoubtful: Type.Boolean({
-        description: "These buildings have transfers with a `doubt`.",
+        description: "True if any of these buildings has a transfer with a `doubt`.",
       }),
     }),
     rest: { method: "GET", path: "/transfers" },
@@ -127,7 +128,7 @@ export const portfolioActions = {
   }),
   listFees: action({
     summary:
-      "What the charge plans of all the caller's buildings have charged for a month",
+      "List what the charge plans of all the caller's buildings have charged for a month",
     access: "manager",
     params: {
       ...scopeParams,
@@ -147,7 +148,7 @@ export const portfolioActions = {
   }),
   locateStatement: action({
     summary:
-      "Find the caller's buildings whose accounts a bank file has. Nothing is stored",
+      "Find out which of the caller's buildings use the bank accounts in a statement file. Nothing is stored",
     access: "manager",
     params: { name: Type.Optional(FileName), sha256: Sha256 },
     result: Type.Object({
@@ -174,7 +175,7 @@ export const portfolioActions = {
   }),
   printRuns: action({
     summary:
-      "The issued invoices of several runs whose payers have no login and no e-mail address, as one PDF",
+      "Download one PDF with the issued invoices of several runs whose payers have neither a user account nor an e-mail address",
     access: "manager",
     params: { runIds: idList(100) },
     result: Type.Unknown(),
@@ -187,7 +188,8 @@ export const portfolioActions = {
     },
   }),
   printReminders: action({
-    summary: "A letter for each of these payers that is late, as one PDF",
+    summary:
+      "Download one PDF with a reminder letter for each of the given payer accounts that has overdue debts",
     access: "manager",
     params: { accountIds: idList(100) },
     result: Type.Unknown(),

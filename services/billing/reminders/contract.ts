@@ -56,7 +56,8 @@ export const reminderEvents = {
 
 export const reminderActions = {
   listReminders: action({
-    summary: "A building's late payers, with their next reminder and what that waits for",
+    summary:
+      "List a building's late payers, each with their next reminder and the reason if it is delayed",
     access: "manager",
     params: byId,
     result: Type.Object({
@@ -124,7 +125,7 @@ export const reminderActions = {
     rest: command("/payer-accounts/{id}/remind"),
   }),
   printReminder: action({
-    summary: "A letter that reminds a payer of what is overdue now, as a PDF",
+    summary: "Download a letter that reminds a payer of what is overdue now, as a PDF",
     access: "manager",
     params: byId,
     result: Type.Unknown(),

@@ -141,7 +141,7 @@ export const reportActions = {
     rest: { method: "GET", path: "/buildings/{id}/receivables" },
   }),
   listDebtors: action({
-    summary: "A building's debtors and what they owe, overdue ones first",
+    summary: "List a building's debtors and what they owe, overdue ones first",
     access: "manager",
     params: {
       id: Id,
@@ -162,7 +162,7 @@ export const reportActions = {
     rest: { method: "GET", path: "/buildings/{id}/debtors" },
   }),
   buildingBalances: action({
-    summary: "A building's account balances, up to a date",
+    summary: "Show a building's account balances, up to a date",
     access: "manager",
     params: {
       id: Id,
