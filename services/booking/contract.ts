@@ -277,7 +277,7 @@ export const booking = defineContract({
     }),
     updateResource: action({
       summary:
-        "Change a resource. If that affects existing bookings, the request is refused with a list of them; affected then decides what happens to them",
+        "Change a resource. If that affects existing bookings, the request is rejected with a list of them. Repeat it with `affected` to decide what happens to them",
       access: "manager",
       params: {
         id: Id,
@@ -322,7 +322,7 @@ export const booking = defineContract({
     }),
     list: action({
       summary:
-        "List the caller's bookings; staff also see those of their buildings. from and to select bookings that overlap the period",
+        "List the caller's bookings; staff also see those of their buildings. `from` and `to` select bookings that overlap the period",
       access: "user",
       params: {
         buildingId: Type.Optional(Id),
@@ -350,7 +350,7 @@ export const booking = defineContract({
       rest: { method: "GET", path: "/bookings" },
     }),
     get: action({
-      summary: "One booking",
+      summary: "Show a booking",
       access: "user",
       params: byId,
       result: BookingSchema,

@@ -317,7 +317,7 @@ export const BookingSchema = Type.Object({
     described(Id, "The member of staff who booked it for the resident."),
   ),
   bookedByName: nullable(PersonName),
-  seriesId: nullable(described(Id, "The series that the booking belongs to.")),
+  seriesId: nullable(Id),
   from: Time,
   to: Time,
   bookedTo: nullable(
@@ -347,7 +347,7 @@ export const BookingSchema = Type.Object({
         "The refund for the cancellation in minor units. Null unless the booking is cancelled.",
     }),
   ),
-  paymentId: nullable(described(Id, "The payment for the booking.")),
+  paymentId: nullable(Id),
   dispute: nullable(
     described(
       oneOf("opened", "won", "lost"),

@@ -22,14 +22,14 @@ const Token = patterned("^[\\w-]{32}$", "must be the secret of a calendar feed",
 export const feedActions = {
   createFeed: action({
     summary:
-      "Create an address for calendar programs with the caller's bookings, or the times at which a resource is taken. It is shown once, and everybody who knows it can read the calendar",
+      "Create a calendar feed with the caller's bookings, or with the times at which a resource is taken. Its URL is shown only once, and everybody who knows the URL can read the calendar",
     access: "user",
     params: { resourceId: Type.Optional(Id) },
     result: Type.Object({
       ...feed,
       url: Type.String(),
       webcalUrl: Type.String({
-        description: "The same address as a link that opens the calendar program.",
+        description: "The feed's URL as a link that opens a calendar application.",
       }),
     }),
     rest: creation("/calendar-feeds", "/calendar-feeds", { perMinute: 20, sealed: true }),

@@ -27,7 +27,7 @@ const SeriesSchema = Type.Object(series);
 export const seriesActions = {
   createSeries: action({
     summary:
-      "Book a free resource at the same time on several dates. If some are unavailable, nothing is booked and conflicts lists them with reasons; skipConflicts books the others",
+      "Book a resource that costs nothing at the same time on several dates. If some dates are unavailable, nothing is booked and `conflicts` lists them with reasons; `skipConflicts` books the others",
     access: "user",
     params: {
       resourceId: Id,

@@ -34,7 +34,7 @@ export const WaitingSchema = Type.Object({
 export const waitingActions = {
   joinWaiting: action({
     summary:
-      "Wait for a time that is taken. When it becomes free, it is held for the first person in line for two hours",
+      "Join the waiting list for a time that is taken. When the time becomes free, it is held for the first person in line for two hours",
     access: "user",
     params: { id: Id, from: BookingTime, to: BookingTime },
     result: WaitingSchema,
