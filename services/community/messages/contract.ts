@@ -39,7 +39,7 @@ export const messageActions = {
     result: Type.Object({ conversations: Type.Integer(), messages: Type.Integer() }),
   }),
   getConversation: action({
-    summary: "One conversation",
+    summary: "Show a conversation",
     access: "user",
     params: byId,
     result: ConversationSchema,

@@ -52,7 +52,7 @@ export const moderationActions = {
   }),
   decideCase: action({
     summary:
-      "Decide a moderation case: approved shows the content, rejected keeps it hidden, removed deletes it for good",
+      "Decide a moderation case: `approved` shows the content, `rejected` keeps it hidden, and `removed` deletes it permanently",
     access: "manager",
     params: {
       id: Id,

@@ -28,7 +28,7 @@ export const noticeActions = {
   }),
   undoPosts: action({
     summary:
-      "Withdraw several posts, as one. Those that can't be withdrawn are returned with a reason",
+      "Withdraw several posts in one request. Those that can't be withdrawn are returned with a reason",
     access: "user",
     params: { ids: Type.Array(Id, { minItems: 1, maxItems: 100, uniqueItems: true }) },
     result: Type.Object({
