@@ -87,7 +87,7 @@ export const integrations = defineContract({
       rest: { method: "GET", path: "/api-keys" },
     }),
     revokeKey: action({
-      summary: "Revoke an API key at once and for good",
+      summary: "Revoke an API key immediately and permanently",
       access: "user",
       params: byId,
       rest: { method: "DELETE", path: "/api-keys/{id}", status: 204 },
