@@ -85,7 +85,7 @@ export const JobSchema = Type.Object({
       "The state of the chargeback, if the customer's bank has disputed the payment. The provider is not paid until that dispute is decided.",
     ),
   ),
-  paymentId: nullable(described(Id, "The payment for the job.")),
+  paymentId: nullable(Id),
   onAccount: Type.Boolean({
     description:
       "Whether the building has ordered the job without paying in advance. If such a job is cancelled, `refundAmount` is the part of the price that the building does not owe.",

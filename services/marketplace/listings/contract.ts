@@ -115,7 +115,7 @@ export const listingActions = {
     rest: { method: "GET", path: "/listings" },
   }),
   getListing: action({
-    summary: "One service",
+    summary: "Show a listing",
     access: "user",
     params: byId,
     result: CatalogueSchema,

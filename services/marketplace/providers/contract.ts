@@ -167,7 +167,7 @@ export const providerActions = {
     result: Type.Object({ isVerified: Type.Boolean() }),
   }),
   getProvider: action({
-    summary: "One provider",
+    summary: "Show a provider",
     access: "user",
     params: byId,
     result: ProviderSchema,
@@ -182,7 +182,8 @@ export const providerActions = {
     rest: { method: "PATCH", path: "/providers/{id}" },
   }),
   submitProvider: action({
-    summary: "Ask the managers of the buildings for verification",
+    summary:
+      "Submit a provider's profile to the managers of its buildings for verification",
     access: "user",
     params: byId,
     result: ProviderSchema,

@@ -157,7 +157,7 @@ export const quoteActions = {
   }),
   createDirectQuote: action({
     summary:
-      "Request a quote without a listing, from somebody who has the role provider in the building. The first request gives them a profile and admits it",
+      "Request a quote without a listing, from somebody who has the role `provider` in the building. The first request creates their provider profile and admits them to the building",
     access: "manager",
     params: {
       id: Id,

@@ -153,6 +153,6 @@ export const QuoteSchema = Type.Object({
   }),
   counters: Type.Array(CounterSchema),
   cancellation: PolicySchema,
-  expiresAt: nullable(described(Time, "The quote expires at this time.")),
+  expiresAt: nullable(Time),
   jobId: nullable(described(Id, "The job that resulted from the quote.")),
 });
