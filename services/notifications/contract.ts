@@ -181,7 +181,8 @@ export const notifications = defineContract({
       rest: { method: "PUT", path: "/notifications/preferences" },
     }),
     restoreAddress: action({
-      summary: "Use an address again that had been disabled after failures",
+      summary:
+        "Enable the caller's e-mail address or phone number again, after it was disabled because messages to it failed",
       access: "user",
       params: { channel: ProfileChannelSchema },
       result: PreferencesSchema,
@@ -234,7 +235,7 @@ export const notifications = defineContract({
     }),
     unsubscribe: action({
       ...unsubscribeOptions,
-      summary: "Unsubscribe from a kind of e-mail with one click (RFC 8058)",
+      summary: "Unsubscribe from the e-mails of one topic with one click (RFC 8058)",
       params: { token: UnsubscribeToken, form: Type.Optional(Type.String()) },
       rest: {
         method: "POST",

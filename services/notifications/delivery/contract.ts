@@ -30,7 +30,8 @@ export const addressActions = {
     rest: { method: "GET", path },
   }),
   restoreDisabledAddresses: action({
-    summary: "Use disabled addresses again: one person's, those since a time, or all",
+    summary:
+      "Enable disabled addresses again: one person's, those disabled since a given time, or all",
     access: "admin",
     params: filterParams,
     result: Type.Object({ restored: Type.Integer() }),
