@@ -162,7 +162,8 @@ export const clusterActions = {
     rest: { method: "GET", path: "/ops/metrics" },
   }),
   problems: action({
-    summary: "List the work that does not move, each with its cause and its remedy",
+    summary:
+      "List the current problems, such as stuck work, each with its cause and its remedy",
     access: "observer",
     params: {},
     result: Type.Object({ items: Type.Array(Problem) }),
@@ -176,7 +177,8 @@ export const clusterActions = {
     rest: { method: "GET", path: "/ops/nodes" },
   }),
   jobs: action({
-    summary: "Count background jobs and timers by kind: waiting, running, failing",
+    summary:
+      "Count the waiting, running and failing background jobs and timers of each job type",
     access: "observer",
     params: {},
     result: Type.Object({ items: Type.Array(JobsOfKind), unavailable }),
@@ -191,21 +193,21 @@ export const clusterActions = {
   }),
   listFailedJobs: action({
     summary:
-      "List the jobs that were given up, with the reason, or those that were retried or discarded",
+      "List the jobs that have failed permanently, with the reason, or those that were retried or discarded",
     access: "observer",
     params: { ...ListJobsParams.properties, service: Type.Optional(JobOwner) },
     result: Type.Object({ items: Type.Array(FailedJobSchema), unavailable }),
     rest: { method: "GET", path: "/ops/jobs/failed" },
   }),
   retryFailedJob: action({
-    summary: "Run a job again that was given up, after its cause was fixed",
+    summary: "Retry a job that has failed permanently, after the cause was fixed",
     access: "admin",
     params: { service: JobOwner, id: Id },
     result: FailedJobSchema,
     rest: { method: "POST", path: "/ops/jobs/{service}/{id}/retry" },
   }),
   discardFailedJob: action({
-    summary: "Discard a job that was given up, with a reason",
+    summary: "Discard a job that has failed permanently, with a reason",
     access: "admin",
     params: { service: JobOwner, ...DiscardJobParams.properties },
     result: FailedJobSchema,

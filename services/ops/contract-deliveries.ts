@@ -17,7 +17,7 @@ const { unavailable } = bulkSchemas;
 export const deliveryActions = {
   listFailedDeliveries: action({
     summary:
-      "List the e-mails, text messages, pushes and webhooks of the last 14 days that have failed for good, newest first",
+      "List the e-mails, text messages, push messages and webhooks of the last 14 days that have failed permanently, newest first",
     access: "observer",
     params: { channel: Type.Optional(DeliveryChannel), ...pagingParams },
     result: Type.Object({ ...pageOf(FailedDeliverySchema).properties, unavailable }),

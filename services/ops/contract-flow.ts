@@ -74,7 +74,7 @@ export const flowActions = {
     rest: { method: "GET", path: "/ops/pauses" },
   }),
   pause: action({
-    summary: "Pause a service's consumer, or one kind of its jobs, on all nodes",
+    summary: "Pause a service's consumer, or one of its job types, on all nodes",
     access: "admin",
     params: PauseParams.properties,
     result: Type.Object({

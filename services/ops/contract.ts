@@ -115,7 +115,7 @@ const actions = {
     rest: get(deadLetterPath),
   }),
   editDeadLetter: action({
-    summary: "Correct the payload; it must match the contract",
+    summary: "Correct the payload of a dead letter; it must match the event's contract",
     access: admin,
     ...deadLetterSchemas.edit,
     rest: { method: "PATCH", path: deadLetterPath },
@@ -195,14 +195,15 @@ const actions = {
   }),
   showBulk: action({
     summary:
-      "Show a bulk operation: progress, refusals by reason, and what happened to its letters",
+      "Show a bulk operation: its progress, its rejections by reason, and what happened to its dead letters",
     access: observer,
     params: byId,
     result: bulk.BulkDetail,
     rest: get("/ops/replays/{id}"),
   }),
   listBulkLetters: action({
-    summary: "List the letters of a bulk operation in order, with the outcome of each",
+    summary:
+      "List the dead letters of a bulk operation in order, with the outcome of each",
     access: observer,
     params: bulk.BulkLettersParams,
     result: pageOf(bulk.BulkLetter),
@@ -312,7 +313,7 @@ const actions = {
   }),
   startCheckup: action({
     summary:
-      "Publish a test event that greets an account, and fails if nobody has the address. Production answers 404",
+      "Publish a test event that greets an account, and fails if nobody has the address. In production, the response is 404",
     access: admin,
     params: { greet: Email },
     result: Type.Object({ eventId: Id }),
