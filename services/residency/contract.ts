@@ -161,7 +161,7 @@ export const residency = defineContract({
       rest: command("/residencies/{id}/move"),
     }),
     getResidency: action({
-      summary: "One residency",
+      summary: "Show a residency",
       access: "user",
       params: byId,
       result: ResidencySchema,
@@ -190,7 +190,7 @@ export const residency = defineContract({
     }),
     endResidency: action({
       summary:
-        "Move out, now or at the end of a given day, or withdraw a claim that is not decided yet",
+        "End a residency, now or at the end of a given day, or withdraw a claim that is not decided yet",
       access: "user",
       params: { id: Id, on: Type.Optional(LastDay) },
       result: ResidencySchema,

@@ -35,8 +35,8 @@ export const Day = (description: string) =>
     description: `${description} In the building's time zone.`,
     examples: ["2026-03-01"],
   });
-export const FirstDay = Day("First day in the flat.");
-export const LastDay = Day("Last day in the flat.");
+export const FirstDay = Day("First day in the unit.");
+export const LastDay = Day("Last day in the unit.");
 /** The optional parameters for a person's first and last day in a unit. */
 export const stayParams = {
   from: Type.Optional(nullable(FirstDay)),

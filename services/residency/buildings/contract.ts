@@ -79,7 +79,7 @@ export const buildingActions = {
     rest: { method: "GET", path: "/buildings/search", perMinute: 20 },
   }),
   getBuilding: action({
-    summary: "One building",
+    summary: "Show a building",
     access: "user",
     params: byId,
     result: BuildingSchema,

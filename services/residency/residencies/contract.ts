@@ -11,7 +11,7 @@ import { FirstDay, LastDay, RelationSchema, UnitLastDay } from "../schemas.ts";
 const PersonSchema = Type.Object({
   status: described(
     oneOf("listed", "invited", "upcoming", "joined", "left"),
-    "How far the person has got. `listed` and `invited` people are on the contact list, but have not joined with an account. `upcoming` means that the person has joined, but their first day is in the future. `left` means that a contact's last day has passed.",
+    "The person's progress in joining the unit. `listed` and `invited` people are on the contact list, but have not joined with an account. `upcoming` means that the person has joined, but their first day is in the future. `left` means that a contact's last day has passed.",
   ),
   contactId: nullable(Id),
   residencyId: nullable(Id),

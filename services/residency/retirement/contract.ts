@@ -55,7 +55,8 @@ export const retirementActions = {
     rest: command("/units/{id}/retire"),
   }),
   restoreUnit: action({
-    summary: "Undo the retirement of a unit, or put it back into use after a break",
+    summary:
+      "Restore a retired unit, either to undo a mistake or to use the unit again after a break",
     access: "manager",
     params: {
       id: Id,
