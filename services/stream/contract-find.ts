@@ -32,7 +32,7 @@ export const FindResultSchema = Type.Object({
   texts: hitGroup(Hit.properties),
   exact: Type.Array(Id, {
     description:
-      "The ids of the flats, payers, invoices and tickets that match a whole name or number in the query. All other hits match only in part.",
+      "The ids of the units, payers, invoices and tickets that match a whole name or number in the query. All other hits match only in part.",
   }),
   incomplete: Type.Boolean({
     description: "True if a service was unavailable, so that its hits are missing.",

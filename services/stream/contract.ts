@@ -144,7 +144,7 @@ export const stream = defineContract({
     }),
     overview: action({
       summary:
-        "Sum up the money, the tickets and the rooms of buildings that the caller manages",
+        "Summarise the finances, tickets and resource bookings of buildings that the caller manages",
       access: "manager",
       params: {
         buildingIds: Type.Array(Id, { minItems: 1, maxItems: 50, uniqueItems: true }),
@@ -160,7 +160,7 @@ export const stream = defineContract({
     }),
     findAnything: action({
       summary:
-        "Find flats, people, payers, invoices, tickets and texts in all the caller's buildings, by a name, a number or words",
+        "Find units, people, payers, invoices, tickets and texts in all the caller's buildings, by a name, a number or words",
       access: "staff",
       params: { q: line(200) },
       result: FindResultSchema,
