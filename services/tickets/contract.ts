@@ -120,7 +120,7 @@ export const tickets = defineContract({
     }),
     create: action({
       summary:
-        "Report a problem in one of the caller's units or a common area. Staff can report for somebody else",
+        "Create a ticket for a problem in one of the caller's units or a common area. Staff can create one for somebody else",
       access: "user",
       params: {
         unitId: Id,
@@ -146,7 +146,7 @@ export const tickets = defineContract({
       rest: { ...command("/danger-checks"), perMinute: 120 },
     }),
     get: action({
-      summary: "One ticket",
+      summary: "Show a ticket",
       access: "user",
       params: byId,
       result: TicketSchema,

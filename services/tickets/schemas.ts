@@ -168,14 +168,16 @@ export const TicketSchema = Type.Object({
       dueAt: Time,
       paused: Type.Boolean({
         description:
-          "true: the clock is stopped because the ticket is deferred or has ended.",
+          "True if the clock is stopped, because the ticket is deferred or has ended.",
       }),
       metAt: nullable(Time),
       breachedAt: nullable(Time),
     }),
   ),
   rating: nullable(Type.Integer()),
-  flagged: Type.Boolean({ description: "AI moderation asks staff to check the text." }),
+  flagged: Type.Boolean({
+    description: "True if AI moderation asks staff to check the text.",
+  }),
   summary: nullable(
     Type.String({ description: "A summary of the ticket, written by AI." }),
   ),
@@ -219,7 +221,7 @@ export const TicketSchema = Type.Object({
         isReopenedWithoutAlarm: Type.Optional(
           Type.Boolean({
             description:
-              "true: staff were alerted only before the ticket was last resolved.",
+              "True if staff were alerted only before the ticket was last resolved.",
           }),
         ),
       },

@@ -131,7 +131,7 @@ export const deskActions = {
   }),
   merge: action({
     summary:
-      "Merge duplicates into this ticket. It takes their highest priority, earliest deadline and danger. They follow its status and leave the desk, until their own status is changed",
+      "Merge duplicates into this ticket, which gets their highest priority, earliest deadline and danger. The duplicates follow its status and are left out of the staff's ticket list, until their own status is changed",
     access: "staff",
     params: {
       id: Id,
@@ -159,7 +159,8 @@ export const deskActions = {
     rest: { method: "GET", path: "/incidents/{id}/tickets" },
   }),
   createView: action({
-    summary: "Save filters under a name, for the caller or for all staff of a building",
+    summary:
+      "Create a view, which saves ticket filters under a name, for the caller or for all staff of a building",
     access: "staff",
     params: { ...optionalViewParams, name: viewParams.name },
     result: ViewSchema,

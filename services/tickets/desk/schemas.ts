@@ -135,7 +135,9 @@ export const viewParams = {
   ),
   filter: FilterSchema,
   sort: SortSchema,
-  shared: Type.Boolean({ description: "Share it with all staff of the building." }),
+  shared: Type.Boolean({
+    description: "If true, the view is shared with all staff of the building.",
+  }),
 };
 
 export const OutcomeSchema = Type.Object({
@@ -149,7 +151,9 @@ export const ViewSchema = Type.Object({
   buildingId: nullable(Id),
   filter: FilterSchema,
   sort: SortSchema,
-  shared: Type.Boolean({ description: "All staff of the building can see it." }),
+  shared: Type.Boolean({
+    description: "True if all staff of the building can see the view.",
+  }),
   ownerId: nullable(Id),
   total: Type.Integer({
     description: "The number of tickets that currently match the view's filters.",

@@ -41,7 +41,7 @@ export const incidentEvents = {
 export const incidentActions = {
   createIncident: action({
     summary:
-      "Notify everybody affected by a fault once, and link the tickets that report it",
+      "Create an incident for a fault that affects several people. Everybody affected is notified once, and the tickets in `ticketIds` are linked to it",
     access: "staff",
     params: {
       id: Id,
@@ -63,7 +63,7 @@ export const incidentActions = {
     rest: { method: "GET", path: "/buildings/{id}/incidents" },
   }),
   getIncident: action({
-    summary: "One incident",
+    summary: "Show an incident",
     access: "user",
     params: byId,
     result: IncidentSchema,

@@ -1,14 +1,5 @@
 import Type from "typebox";
-import {
-  described,
-  Id,
-  line,
-  nullable,
-  oneOf,
-  resource,
-  Time,
-  text,
-} from "#shared/fields";
+import { Id, line, nullable, oneOf, resource, Time, text } from "#shared/fields";
 
 export const IncidentTitle = line(140);
 export const IncidentText = text(2000);
@@ -18,9 +9,7 @@ export const AffectedUnits = Type.Array(Id, {
   uniqueItems: true,
   description: "The affected units. An empty list means the whole building.",
 });
-export const ExpectedEnd = nullable(
-  described(Time, "When the incident is expected to end."),
-);
+export const ExpectedEnd = nullable(Time);
 
 export const IncidentSchema = Type.Object({
   ...resource,
