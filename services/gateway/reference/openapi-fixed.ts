@@ -164,11 +164,19 @@ const buildHealthOperation = (
 });
 
 export const HEALTH_PATHS: Readonly<Record<string, JsonObject>> = {
-  "/health/live": buildHealthOperation("health.live", "The process is running", {
-    200: "Live",
-  }),
-  "/health/ready": buildHealthOperation("health.ready", "State of each dependency", {
-    200: "The node serves requests. Its status is `ready`, `degraded` if a service is down or some work is stuck, or `unavailable` if MongoDB confirms no writes. `problems` lists each cause with its remedy.",
-    503: "No request can be served",
-  }),
+  "/health/live": buildHealthOperation(
+    "health.live",
+    "Check that the process is running",
+    {
+      200: "Live",
+    },
+  ),
+  "/health/ready": buildHealthOperation(
+    "health.ready",
+    "Check whether the node can serve requests, and show the state of each dependency",
+    {
+      200: "The node serves requests. Its status is `ready`, `degraded` if a service is down or some work is stuck, or `unavailable` if MongoDB confirms no writes. `problems` lists each cause with its remedy.",
+      503: "No request can be served",
+    },
+  ),
 };
