@@ -16,7 +16,7 @@ const republishFields = {
   to: Type.String({
     format: "date-time",
     description:
-      "End of the publication period, exclusive. It can't be in the future, because events sent again would be found again",
+      "The end of the publication period, exclusive. It can't be in the future, because the period would then include the republished events themselves.",
   }),
   eventType: Type.Optional(
     Type.String({
@@ -32,7 +32,9 @@ const republishFields = {
 export const RepublishParams = Type.Object(republishFields, closed);
 export const RepublishedSchema = Type.Object({
   service: Type.String(),
-  found: Type.Integer({ description: `At most ${MAX_COUNT}` }),
+  found: Type.Integer({
+    description: `The number of matching events. Counting stops at ${MAX_COUNT}.`,
+  }),
   /** The number of matching events that this call has marked to be sent again. */
   republished: Type.Integer(),
 });

@@ -23,7 +23,7 @@ export const line = (maxLength: number) =>
     maxLength,
     format: "line",
     description:
-      "A single line of text. It must contain visible characters; control characters and characters that change the writing direction are refused. Stored trimmed and in NFC.",
+      "A single line of text. It must contain visible characters; control characters and characters that change the writing direction are rejected. It is stored trimmed and in Unicode form NFC.",
   });
 
 export const PostalAddress = Type.String({

@@ -135,7 +135,7 @@ export const Refusals = Type.Array(
     count,
     examples: Type.Array(Type.Object({ id: DeadLetterId, message: Type.String() }), {
       description:
-        "Up to three of the dead letters that were refused for this reason, each with a different message.",
+        "Up to three of the dead letters that were rejected for this reason, each with a different message.",
     }),
   }),
 );
@@ -197,7 +197,7 @@ export const StartedReplay = Type.Object({
   ...BulkOperation.properties,
   replayed: described(
     count,
-    "The number of dead letters that the operation will try to replay, or 0 in a dry run. Some of them may still be refused.",
+    "The number of dead letters that the operation will try to replay, or 0 in a dry run. Some of them may still be rejected.",
   ),
   remaining,
 });

@@ -71,7 +71,7 @@ export const things = defineContract({
       rest: { method: "GET", path: "/things" },
     }),
     get: action({
-      summary: "One thing",
+      summary: "Show a thing",
       access: "user",
       params: byId,
       result: ThingSchema,

@@ -12,7 +12,7 @@ export const csvParams = {
   acceptLanguage: Type.Optional(
     Type.String({
       description:
-        "The user's language, which selects the delimiter that their spreadsheet program expects. Languages with a decimal comma get semicolons between the columns, and other languages get commas.",
+        "The user's language, which selects the delimiter that their spreadsheet application expects. Languages with a decimal comma get semicolons between the columns, and other languages get commas.",
     }),
   ),
 };
