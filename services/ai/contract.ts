@@ -63,7 +63,7 @@ const TriageViewSchema = Type.Object({
   ...TriageSchema.properties,
   sure: Type.Boolean({
     description:
-      "false: the confidence is below 0.6, so the category is only a guess. A person should check it before anybody acts on it.",
+      "False if the confidence is below 0.6, so that the category is only a guess. A person should check it before anybody acts on it.",
   }),
   danger: Type.Optional(
     described(
