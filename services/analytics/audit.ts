@@ -33,6 +33,7 @@ const AUDITED_FIELDS = {
   "saga.compensated": ["subject", "reason"],
   "intervention.made": ["step", "outcome", "subject", "paymentId", "refundId", "reason"],
   "bank_account.opened": ["day", "amount", "currency"],
+  "bank_account.changed": ["before", "after"],
   "period.closed": ["periodId", "until", "warnings"],
   "statement.withdrawn": ["statementId"],
   "transfer.decided": ["transferId", "decision", "day", "amount", "currency"],

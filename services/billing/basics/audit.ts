@@ -24,6 +24,7 @@ export type CorrectionKind =
   | "bill_settled"
   | "bill_reopened"
   | "providers_paid"
+  | "payout_account_changed"
   | "run_redrafted"
   | "run_discarded"
   | "run_credited";

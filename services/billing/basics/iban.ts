@@ -14,3 +14,12 @@ export const normalizeIban = (text: string): string =>
   text.normalize("NFKC").replace(SEPARATORS, "").toUpperCase().replace(LABEL, "");
 
 export const isIban = (text: string): boolean => isValidIBAN(normalizeIban(text));
+
+/** Returns the last four characters of an old and a new IBAN, which are enough for their owner to recognise them. */
+export const toIbanEndings = (
+  before: string | null | undefined,
+  after: string | null,
+): Record<"before" | "after", string | null> => ({
+  before: before?.slice(-4) ?? null,
+  after: after?.slice(-4) ?? null,
+});

@@ -23,3 +23,9 @@ export const Day = Type.String({
 });
 
 export const Reason = text(300);
+
+export const IbanEnding = nullable(
+  Type.String({
+    description: "The last four characters of the IBAN, or null if there is no IBAN.",
+  }),
+);

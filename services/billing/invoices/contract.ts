@@ -14,7 +14,7 @@ import {
   Time,
 } from "#shared/fields";
 import { MAX_AMOUNT } from "../basics/money.ts";
-import { Amount, Currency, Day, PayerId, Reason } from "../basics/schemas.ts";
+import { Amount, Currency, Day, IbanEnding, PayerId, Reason } from "../basics/schemas.ts";
 import { PaymentSchema, SubjectSchema } from "../card-payments/schemas.ts";
 import {
   InvoiceSchema,
@@ -55,6 +55,13 @@ export const invoicingEvents = {
     dueAt: nullable(Time),
   }),
   /** Published when a payer is reminded of an overdue invoice. The building's `reminderDays` set when this happens. */
+  /** The account to which a building's invoices are paid has changed. */
+  "bank_account.changed": event({
+    buildingId: Id,
+    building: Type.String({ description: "The building's name." }),
+    before: IbanEnding,
+    after: IbanEnding,
+  }),
   "invoice.overdue": event({
     invoiceId: Id,
     number: Type.String(),

@@ -6,7 +6,7 @@ import { action, event } from "#shared/contract";
 import { byId, creation, described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { csvHeaders, csvParams } from "#shared/text/spreadsheet";
-import { Amount, Currency } from "../basics/schemas.ts";
+import { Amount, Currency, IbanEnding } from "../basics/schemas.ts";
 import {
   AccountSchema,
   EarningSchema,
@@ -18,6 +18,11 @@ import {
 import { earningStates } from "./states.ts";
 
 export const payoutEvents = {
+  /** The account to which a service provider is paid has changed. */
+  "payout_account.changed": event(
+    { userId: Id, before: IbanEnding, after: IbanEnding },
+    { personal: { of: "userId", blank: { before: null, after: null } } },
+  ),
   /** One service provider has been paid as part of a payout run (a batch of payouts). */
   "payout.created": event({
     runId: Id,

@@ -1,5 +1,6 @@
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { toIbanEndings } from "../../basics/iban.ts";
 import { loadOrCreateSettings } from "../load-settings.ts";
 import { scheduleReminders } from "../reminder-timer.ts";
 import { billingSettings, checkManages, findSettings, invoices } from "../repository.ts";
@@ -32,6 +33,16 @@ export const updateBillingSettings = implement(
         now,
       );
       await billingSettings(tx).updateOne({ _id: id }, { $set: updatedSettings });
+      if (updatedSettings.iban !== settings.iban)
+        tx.publish(
+          "bank_account.changed",
+          {
+            buildingId: id,
+            building: settings.house.name,
+            ...toIbanEndings(settings.iban, updatedSettings.iban),
+          },
+          { aggregateId: id },
+        );
       if (changes.reminderDays) await scheduleReminders(tx, id);
       return viewSettings({ _id: id, ...updatedSettings });
     });

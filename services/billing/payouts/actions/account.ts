@@ -1,7 +1,10 @@
+import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { viewOf } from "#shared/view";
-import { isIban, normalizeIban } from "../../basics/iban.ts";
+import { publishCorrection } from "../../basics/audit.ts";
+import { isIban, normalizeIban, toIbanEndings } from "../../basics/iban.ts";
 import { IbanInvalidError } from "../../invoices/errors.ts";
 import { payoutAccounts } from "../repository.ts";
 import { AccountSchema } from "../schemas.ts";
@@ -37,7 +40,26 @@ export const putPayoutAccount = implement(
         { $set: fields },
         { upsert: true },
       );
+      if (fields.iban !== before?.iban)
+        announceIban(tx, actor, before?.iban, fields.iban);
       return viewAccount({ _id: actor.userId, ...fields });
     });
   },
 );
+
+/** Publishes the change for the e-mail to the provider, and for the audit log of each building that has admitted them. */
+function announceIban(
+  tx: Tx<"billing">,
+  { userId, roles }: Actor,
+  before: string | undefined,
+  after: string,
+): void {
+  tx.publish(
+    "payout_account.changed",
+    { userId, ...toIbanEndings(before, after) },
+    { aggregateId: userId },
+  );
+  for (const { role, buildingId } of roles)
+    if (role === "provider" && buildingId !== null)
+      publishCorrection(tx, "payout_account_changed", { _id: userId, buildingId });
+}
