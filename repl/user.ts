@@ -1,6 +1,6 @@
 /**
  * The REPL command `user <email>`. It shows an account with its roles and residencies. For a user who is locked out, it
- * can replace the e-mail address or reset the second factor.
+ * can replace the e-mail address or reset the second factor. It also logs a user out everywhere.
  */
 
 import {
@@ -30,6 +30,7 @@ export const user = replCommand({
       option: "--reset-second-factor",
       description: "For a lost phone: the password alone logs in",
     },
+    { option: "--log-out", description: "Ends all sessions and push subscriptions" },
   ],
   async run(ask, args) {
     const { email } = args;
@@ -45,6 +46,7 @@ export const user = replCommand({
     const { id } = data;
     if (newEmail) await ask("iam.replaceEmail", { id, email: newEmail });
     if (args.options.resetSecondFactor) await ask("iam.resetSecondFactor", { id });
+    if (args.options.logOut) await ask("iam.logoutUser", { id });
     return { data, text: `${formatAccount(data)}\n\n${formatRolesAndUnits(data)}` };
   },
 });

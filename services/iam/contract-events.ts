@@ -89,9 +89,24 @@ export const events = {
     userId: Id,
     verified: Type.Boolean(),
   }),
-  // Somebody has used "forgot password" with this account's address. The token is secret, so the notifications service
-  // fetches it instead of reading it from the event.
-  "password_reset.created": event({ resetId: Id, userId: Id }),
+  // Somebody has used "forgot password" with this account's address, or has verified an account that has no password.
+  // The token is secret, so the notifications service fetches it instead of reading it from the event.
+  "password_reset.created": event(
+    {
+      resetId: Id,
+      userId: Id,
+      firstPassword: Type.Optional(
+        Type.Object(
+          { email: Type.String(), version: Type.Integer() },
+          {
+            description:
+              "Set if the account has no password yet. It has the address that was just verified, and the account's version.",
+          },
+        ),
+      ),
+    },
+    { personal: { of: "userId", blank: { firstPassword: { email: "", version: 0 } } } },
+  ),
   // A user or an administrator has asked to change an account's e-mail address. `isFree` is true if no verified account
   // uses the new address. In that case, the old and the new address each get an e-mail. The event contains no addresses
   // or tokens.
@@ -100,5 +115,26 @@ export const events = {
     userId: Id,
     change: oneOf("enabled", "disabled", "reset"),
     version: Type.Integer(),
+    hasSecurityEvent: Type.Optional(
+      Type.Boolean({
+        description: "True if `user.security_changed` reports the same step.",
+      }),
+    ),
   }),
+  "user.security_changed": event(
+    {
+      userId: Id,
+      change: Type.String({
+        description:
+          "What has happened, such as `password_reset`, `passkey_added` or `logged_out`.",
+      }),
+      endsPush: Type.Optional(
+        Type.Boolean({ description: "True if the user's push subscriptions end." }),
+      ),
+      formerEmail: Type.Optional(
+        Type.String({ description: "The address that an administrator has replaced." }),
+      ),
+    },
+    { personal: { of: "userId", blank: { formerEmail: "" } } },
+  ),
 };

@@ -62,7 +62,13 @@ export const internalActions = {
       "Return the token that resets a user's password. notifications asks for it, so that no event contains it",
     access: "internal",
     params: { userId: Id },
-    result: Type.Object({ token: Type.String(), expiresAt: Time }),
+    result: Type.Object({
+      token: Type.String(),
+      email: Type.Optional(
+        Type.String({ description: "The only address that may get the token." }),
+      ),
+      expiresAt: Time,
+    }),
   }),
   people: action({
     summary:

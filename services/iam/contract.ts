@@ -117,8 +117,10 @@ export const iam = defineContract({
       access: "public",
       params: {
         email: Email,
-        password: Password,
-        displayName: DisplayName,
+        password: Type.Optional(Password),
+        displayName: Type.Optional(
+          described(DisplayName, "The default is the part of the address before the @."),
+        ),
         locale: Type.Optional(Locale),
         timeZone: Type.Optional(TimeZone),
       },
@@ -126,9 +128,16 @@ export const iam = defineContract({
       rest: creation("/auth/register", "/users/me"),
     }),
     verifyEmail: action({
-      summary: "Verify the e-mail address with the mailed token",
+      summary:
+        "Verify the e-mail address with the mailed token. Send the password with it, because a stranger may have registered the address. The password and the profile replace what was registered. An account that still has no password gets an e-mail for choosing one",
       access: "public",
-      params: { token: MailedToken },
+      params: {
+        token: MailedToken,
+        password: Type.Optional(Password),
+        displayName: Type.Optional(DisplayName),
+        locale: Type.Optional(Locale),
+        timeZone: Type.Optional(TimeZone),
+      },
       result: UserSchema,
       rest: { method: "POST", path: "/auth/verify-email" },
     }),
@@ -158,10 +167,16 @@ export const iam = defineContract({
       rest: { method: "POST", path: "/auth/logout", session: "ends", status: 204 },
     }),
     logoutAll: action({
-      summary: "End all sessions of the caller's account",
+      summary: "End all sessions and push subscriptions of the caller's account",
       access: "user",
       params: {},
       rest: { method: "POST", path: "/auth/logout-all", status: 204 },
+    }),
+    logoutUser: action({
+      summary: "End all sessions and push subscriptions of a user",
+      access: "admin",
+      params: byId,
+      rest: { method: "POST", path: "/users/{id}/logout-all", status: 204 },
     }),
     forgotPassword: action({
       summary:
@@ -191,7 +206,7 @@ export const iam = defineContract({
     ...internalActions,
     deleteMe: action({
       summary:
-        "Delete the caller's account for good. Texts remain under `former resident`. Owners and tenants stay on the building's list by name, and still owe their fees",
+        "Delete the caller's account permanently. Texts remain under `former resident`. Owners and tenants stay on the building's list by name, and still owe their fees",
       access: "user",
       params: {},
       rest: { method: "DELETE", path: "/users/me", status: 204 },
@@ -234,14 +249,14 @@ export const iam = defineContract({
       rest: { method: "GET", path: "/users" },
     }),
     getUser: action({
-      summary: "One account",
+      summary: "Show a user account",
       access: "admin",
       params: byId,
       result: UserSchema,
       rest: { method: "GET", path: "/users/{id}" },
     }),
     deleteUser: action({
-      summary: "Delete the account of somebody who can't log in or has died, for good",
+      summary: "Delete the account of somebody who can't log in or has died, permanently",
       access: "admin",
       params: byId,
       rest: { method: "DELETE", path: "/users/{id}", status: 204 },
@@ -267,7 +282,7 @@ export const iam = defineContract({
     }),
     rotateKeys: action({
       summary:
-        "Sign access tokens with a new key. The old keys remain valid for a day, or end at once with `revoke`",
+        "Sign access tokens with a new key. The old keys remain valid for a day, or end at once with `revoke`. It is rejected if the setting JWT_PRIVATE_KEY holds the key",
       access: "admin",
       params: { revoke: Type.Optional(Type.Boolean()) },
       result: JwksSchema,

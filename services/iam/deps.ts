@@ -22,6 +22,8 @@ export interface IamDeps {
   invalidateActorCache: (userId: string) => void;
   /** Tells every node to reload the keys that sign tokens. */
   broadcastKeysChanged: () => void;
+  /** True if the signing key comes from the setting JWT_PRIVATE_KEY. */
+  isKeyConfigured: boolean;
   /** The lifetime of an access token. */
   ttlSeconds: number;
   /** If true, the roles of managers, observers and administrators take effect only if the account has a second factor. */
@@ -74,6 +76,7 @@ export function createDeps(broker: ServiceBroker): IamDeps {
       cache.clear();
       void broker.broadcast(KEYS_CHANGED, {});
     },
+    isKeyConfigured: backbone.env.JWT_PRIVATE_KEY !== "",
     ttlSeconds: backbone.env.JWT_TTL_SECONDS,
     managersNeedSecondFactor: backbone.env.SECOND_FACTOR_FOR === "managers",
     relyingParty: buildRelyingParty(backbone.env),

@@ -82,6 +82,14 @@ export const EmailTokenError = invalid(
   "EMAIL_TOKEN_INVALID",
   "This link is no longer valid: the change was completed or has expired. Request it again.",
 );
+export const OwnerLoginNeededError = forbidden(
+  "OWNER_LOGIN_NEEDED",
+  "Log in to the account that has asked for this change. If you did not ask for it, ignore the e-mail.",
+);
+export const KeyConfiguredError = conflict(
+  "SIGNING_KEY_CONFIGURED",
+  "The signing key comes from JWT_PRIVATE_KEY. Replace that setting on all nodes, and restart them.",
+);
 /**
  * One error for unknown or deleted passkeys and for wrong or outdated signatures, so that the response doesn't reveal
  * the cause.

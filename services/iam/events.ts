@@ -71,8 +71,34 @@ export function publishSecondFactor(
 ): void {
   tx.publish(
     "user.second_factor_changed",
-    { userId, change, version },
+    { userId, change, version, ...(change === "reset" && { hasSecurityEvent: true }) },
     { aggregateId: userId, aggregateVersion: version },
+  );
+}
+
+export function publishSecurityChanged(
+  tx: Tx<"iam">,
+  userId: string,
+  change: string,
+  details: Omit<PayloadOf<"user.security_changed">, "userId" | "change"> = {},
+): void {
+  tx.publish(
+    "user.security_changed",
+    { userId, change, ...details },
+    { aggregateId: userId },
+  );
+}
+
+export function publishPasswordReset(
+  tx: Tx<"iam">,
+  userId: string,
+  firstPassword?: PayloadOf<"password_reset.created">["firstPassword"],
+): void {
+  const resetId = newId();
+  tx.publish(
+    "password_reset.created",
+    { resetId, userId, ...(firstPassword && { firstPassword }) },
+    { aggregateId: resetId, aggregateVersion: 1 },
   );
 }
 

@@ -3,6 +3,7 @@ import { correctTimeZonesJob } from "./accounts/correct-time-zones.ts";
 import { deleteAgainJob } from "./accounts/delete-account.ts";
 import { ensureFirstAdmin } from "./accounts/first-admin.ts";
 import { forgetAddressJob } from "./accounts/forget-address.ts";
+import { removeOverwrittenPasswords } from "./accounts/remove-overwritten-passwords.ts";
 import * as actions from "./actions/index.ts";
 import { iam, SESSION_CHANGED } from "./contract.ts";
 import { createDeps, KEYS_CHANGED } from "./deps.ts";
@@ -17,7 +18,11 @@ import { lowercaseRoleBuildingIds } from "./roles/lowercase-building-ids.ts";
 
 export default domain(iam, {
   indexes: ensureIndexes,
-  migrations: [lowercaseRoleBuildingIds, deleteOrphanedInvitations],
+  migrations: [
+    lowercaseRoleBuildingIds,
+    deleteOrphanedInvitations,
+    removeOverwrittenPasswords,
+  ],
   prepare: ensureFirstAdmin,
   deps: createDeps,
   broadcasts: {

@@ -32,6 +32,8 @@ export interface EmailChange {
   id: string;
   email: string;
   confirmed: ("old" | "new")[];
+  /** True if an administrator has started the change, and not the account's owner. */
+  isByAdmin?: boolean;
   expiresAt: Date;
 }
 
@@ -39,6 +41,7 @@ export interface UserDoc {
   _id: string;
   /** The e-mail address in lower case. It is unique among all accounts. */
   email: string;
+  /** An account without a password has a hash that nothing matches (see `createUnusableHash`). */
   passwordHash: string;
   displayName: string;
   phone: string | null;
@@ -46,8 +49,8 @@ export interface UserDoc {
   timeZone: string;
   emailVerifiedAt: Date | null;
   /**
-   * The id of the latest registration with this address. Only the e-mail sent for that registration can verify the
-   * address. Accounts from earlier releases don't have the field.
+   * The id that a verification token must contain. Only releases up to 1.7.0 write it, whenever they overwrite an
+   * unverified account's password.
    */
   registrationId?: string;
   /** The account's authenticator app. If it is null or absent, the password alone is enough to log in. */
@@ -60,27 +63,30 @@ export interface UserDoc {
   /** A requested change of the e-mail address that still waits for confirmation from the old or the new address. */
   emailChange?: EmailChange | null;
   /** When the user was last told by e-mail that somebody had registered their address again. */
+  registeredAgainAt?: Date;
+  /**
+   * What releases up to 1.7.0 write instead of `registeredAgainAt`. In an unverified account, it shows that they have
+   * overwritten the password.
+   */
   repeatedAt?: Date;
   roles: RoleGrant[];
   residencies: ResidencyCopy[];
   /** A number that every access token contains. Increasing it invalidates all of the user's access tokens. */
   sessionVersion: number;
+  /** A number that every link for a password reset contains. Increasing it invalidates these links. The default is 0. */
+  linkVersion?: number;
   version: number;
   createdAt: Date;
   updatedAt: Date;
 }
 
 /**
- * Returns the fields to update in an account when its password changes. These fields also invalidate all sessions and
- * cancel a pending change of the e-mail address, because an attacker who knew the old password may have started them.
+ * Returns the fields to update when an account gets a new password. An unfinished setup of a second factor ends, because
+ * somebody who knew the old password may have started it.
  */
-export const withPassword = (
-  { sessionVersion }: UserDoc,
-  passwordHash: string,
-): Partial<UserDoc> => ({
+export const withPassword = (passwordHash: string): Partial<UserDoc> => ({
   passwordHash,
-  sessionVersion: sessionVersion + 1,
-  emailChange: null,
+  secondFactorBegun: null,
 });
 
 export type Registration = Pick<
@@ -122,6 +128,11 @@ export interface SessionDoc {
   device?: string;
   /** The IP address from which the user logged in. */
   ip?: string;
+  /**
+   * True if the login gave only a password, and the session has not set up a second factor since. Sessions from earlier
+   * releases don't have the field, and keep their rights.
+   */
+  isPasswordOnly?: boolean;
 }
 
 /** How long a refresh token still works after its first use, so that a client can retry if the response was lost. */
@@ -207,11 +218,11 @@ const PRIVILEGED_ROLES: readonly Role[] = ["admin", "observer", "manager"];
 export const needsSecondFactor = ({ roles }: Pick<UserDoc, "roles">): boolean =>
   roles.some(({ role }) => PRIVILEGED_ROLES.includes(role));
 /**
- * Returns the user unchanged if the account has a confirmed second factor. Otherwise returns a copy without the roles
- * admin, observer and manager.
+ * Returns the user unchanged if the account has a confirmed second factor, and the session (if any) has given more than
+ * a password. Otherwise returns a copy without the roles admin, observer and manager.
  */
-export const applySecondFactorRule = (user: UserDoc): UserDoc =>
-  user.secondFactor?.confirmedAt
+export const applySecondFactorRule = (user: UserDoc, session?: SessionDoc): UserDoc =>
+  user.secondFactor?.confirmedAt && !session?.isPasswordOnly
     ? user
     : {
         ...user,

@@ -47,13 +47,6 @@ export const renewHash = (db: Db, { _id, passwordHash }: UserDoc, newHash: strin
   users(db).updateOne({ _id, passwordHash }, { $set: { passwordHash: newHash } });
 
 /**
- * Ends all of the user's sessions, so that their refresh tokens stop working. Callers also increase the account's
- * `sessionVersion`, which invalidates the access tokens.
- */
-export const endSessions = (tx: Tx<"iam">, userId: string) =>
-  sessions(tx).updateMany({ userId, endedAt: null }, { $set: { endedAt: tx.now } });
-
-/**
  * Checks that at least one administrator is left. Call it after removing an administrator. It writes to a shared guard
  * document, so that two concurrent removals conflict and can't both pass the check.
  * @throws LastAdminError

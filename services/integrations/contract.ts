@@ -60,6 +60,9 @@ export const integrations = defineContract({
     WebhookDelivery: WebhookDeliverySchema,
   },
   events: {
+    "api_key.created": event({ keyId: Id, ownerId: Id }),
+    // An endpoint was created, or has got another URL.
+    "webhook_endpoint.url_set": event({ endpointId: Id, ownerId: Id }),
     "webhook_endpoint.disabled": event({
       endpointId: Id,
       buildingIds: Type.Array(Id),

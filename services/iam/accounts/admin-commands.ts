@@ -9,9 +9,9 @@ import {
   publishSecondFactor,
 } from "../events.ts";
 import { buildRoleGrant, isAdminGrant, withPassword } from "../model.ts";
-import { passkeys } from "../passkeys/passkeys.ts";
-import { changeUser, endSessions, users } from "../repository.ts";
-import { resetLoginAttempts } from "../sessions/attempt-limits.ts";
+import { hasPassword } from "../passwords/hash.ts";
+import { users } from "../repository.ts";
+import { endAccess } from "../sessions/end-access.ts";
 import { ADMIN_PROFILE } from "./first-admin.ts";
 import { registerVerifiedUser } from "./registration.ts";
 
@@ -33,15 +33,11 @@ export async function makeAdmin(
   if (existingUser?.roles.some(isAdminGrant)) return "unchanged";
   const userId = await registerVerifiedUser(tx, { ...ADMIN_PROFILE, ...credentials });
   const grant = buildRoleGrant("admin", undefined);
-  const updatedUser = await changeUser(tx, userId, ({ roles, sessionVersion }) => ({
+  const updatedUser = await endAccess(tx, userId, "role_changed", ({ roles }) => ({
     roles: [...roles, grant],
-    sessionVersion: sessionVersion + 1,
   }));
-  await endSessions(tx, userId);
   publishRoleChanged(tx, updatedUser, { grant, to: "granted", actorId });
-  if (existingUser?.emailVerifiedAt) return "promoted";
-  if (existingUser) await resetLogin(tx, credentials);
-  return "created";
+  return existingUser?.emailVerifiedAt ? "promoted" : "created";
 }
 
 /**
@@ -54,15 +50,15 @@ export async function resetLogin(
 ): Promise<"reset" | "unknown"> {
   const existingUser = await users(tx).findOne({ email });
   if (!existingUser) return "unknown";
-  const updatedUser = await changeUser(tx, existingUser._id, (user) => ({
-    ...withPassword(user, passwordHash),
+  const cause =
+    existingUser.emailVerifiedAt && hasPassword(existingUser)
+      ? "operator_reset"
+      : "first_password";
+  const updatedUser = await endAccess(tx, existingUser._id, cause, (user) => ({
+    ...withPassword(passwordHash),
     emailVerifiedAt: user.emailVerifiedAt ?? tx.now,
     secondFactor: null,
-    secondFactorBegun: null,
   }));
-  await passkeys(tx).deleteMany({ userId: existingUser._id });
-  await endSessions(tx, existingUser._id);
-  await resetLoginAttempts(tx, email);
   if (!existingUser.emailVerifiedAt) publishEmailVerified(tx, updatedUser);
   if (existingUser.secondFactor) publishSecondFactor(tx, updatedUser, "reset");
   return "reset";

@@ -116,7 +116,7 @@ export const accountActions = {
   }),
   resetSecondFactor: action({
     summary:
-      "Disable the second factor of somebody who has lost the app and the codes. They are notified, and all their sessions end",
+      "Disable the second factor of somebody who has lost the app and the codes. They are notified, and their sessions, push subscriptions and passkeys end",
     access: "admin",
     params: byId,
     rest: { ...command("/users/{id}/second-factor/reset"), status: 204 },
@@ -142,12 +142,20 @@ export const accountActions = {
   confirmEmail: action({
     summary: "Confirm a change of the e-mail address with one of the two mailed tokens",
     access: "public",
-    params: { token: MailedToken },
+    params: {
+      token: MailedToken,
+      requireLogin: Type.Optional(
+        Type.Boolean({
+          description:
+            "If true, a change that a user has asked for can be confirmed only with that user's access token. Send it, so that nobody confirms a stranger's request by mistake.",
+        }),
+      ),
+    },
     result: Type.Object({
       changed: Type.Boolean(),
       waitingFor: nullable(oneOf("old", "new")),
     }),
-    rest: { method: "POST", path: "/auth/confirm-email" },
+    rest: { method: "POST", path: "/auth/confirm-email", problems: [403] },
   }),
   emailChange: action({
     summary:

@@ -1,54 +1,68 @@
 /**
  * Registers accounts. If the address already has a verified account, that account stays as it is, and its owner gets an
- * e-mail. An unverified account is overwritten by a new registration, because a stranger may have chosen its password.
- * Only the new registration's e-mail can then verify the account.
+ * e-mail. An unverified account has one password or none: if two registrations disagree, either may be a stranger's, so
+ * whoever reads the e-mail chooses the password.
  */
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
+import { EmailTakenError } from "../errors.ts";
 import {
   publishCreated,
   publishEmailVerified,
+  publishPasswordReset,
   publishRegistrationRepeated,
   publishUpdated,
 } from "../events.ts";
 import { newUser, type Registration, type UserDoc } from "../model.ts";
-import { changeUser, endSessions, insertUser, users } from "../repository.ts";
+import { createUnusableHash, hasPassword } from "../passwords/hash.ts";
+import { changeUser, insertUser, users } from "../repository.ts";
+import { endAccess } from "../sessions/end-access.ts";
 
-/**
- * The minimum time between two repeated registrations of an address, each of which sends an e-mail. A registration that
- * comes sooner is ignored.
- */
+/** The minimum time between two e-mails about repeated registrations of an address. */
 const MIN_NOTICE_INTERVAL_MS = 10 * 60_000;
+
+/** The account that had the address before the transaction began, and whether it has the registration's password. */
+export interface EarlierAccount {
+  id: string;
+  isSamePassword: boolean;
+}
 
 /**
  * Inserts the user, or handles a repeated registration if the address already has an account.
  * @throws EmailTakenError if a concurrent request has inserted the same address; the caller should then try again
  */
-export async function saveRegistration(tx: Tx<"iam">, user: UserDoc): Promise<void> {
+export async function saveRegistration(
+  tx: Tx<"iam">,
+  user: UserDoc,
+  earlierAccount: EarlierAccount | null,
+): Promise<void> {
   const existingUser = await users(tx).findOne({ email: user.email });
   if (!existingUser) {
     await insertUser(tx, user);
     return publishCreated(tx, user);
   }
-  const { emailVerifiedAt, repeatedAt } = existingUser;
-  if (repeatedAt && tx.now.getTime() - repeatedAt.getTime() < MIN_NOTICE_INTERVAL_MS)
-    return;
-  const { passwordHash, displayName, locale, timeZone, registrationId } = user;
-  const latestRegistration = {
-    passwordHash,
-    displayName,
-    locale,
-    timeZone,
-    ...(registrationId && { registrationId }),
-  };
-  const updatedUser = await changeUser(tx, existingUser._id, () => ({
-    repeatedAt: tx.now,
-    ...(!emailVerifiedAt && latestRegistration),
+  const { _id, emailVerifiedAt, registeredAgainAt } = existingUser;
+  if (earlierAccount?.id !== _id) throw new EmailTakenError();
+  // The limit on e-mails does not apply to this step, because the registration that it ignores may be the owner's.
+  if (!emailVerifiedAt && !earlierAccount.isSamePassword && hasPassword(existingUser))
+    await changeUser(tx, _id, () => ({ passwordHash: createUnusableHash() }));
+  if (registeredAgainAt && +tx.now - +registeredAgainAt < MIN_NOTICE_INTERVAL_MS) return;
+  const { displayName, locale, timeZone } = user;
+  const profile = { displayName, locale, timeZone };
+  const updatedUser = await changeUser(tx, _id, () => ({
+    registeredAgainAt: tx.now,
+    ...(!emailVerifiedAt && profile),
   }));
-  if (!emailVerifiedAt)
-    publishUpdated(tx, updatedUser, { displayName, locale, timeZone });
+  if (!emailVerifiedAt) publishUpdated(tx, updatedUser, profile);
   publishRegistrationRepeated(tx, updatedUser);
+}
+
+/** Publishes that the account's address is verified. If the account has no password, an e-mail then asks for one. */
+export function announceVerified(tx: Tx<"iam">, user: UserDoc): void {
+  publishEmailVerified(tx, user);
+  const { _id, email, version } = user;
+  if (!hasPassword(user)) publishPasswordReset(tx, _id, { email, version });
 }
 
 /**
@@ -75,12 +89,10 @@ export async function registerVerifiedUser(
     return user._id;
   }
   const { displayName, locale, timeZone } = registration;
-  const updatedUser = await changeUser(tx, existingUser._id, ({ sessionVersion }) => ({
+  const updatedUser = await endAccess(tx, existingUser._id, "first_password", () => ({
     ...registration,
     ...verifiedFields,
-    sessionVersion: sessionVersion + 1,
   }));
-  await endSessions(tx, existingUser._id);
   publishUpdated(tx, updatedUser, { displayName, locale, timeZone });
   publishEmailVerified(tx, updatedUser);
   return existingUser._id;

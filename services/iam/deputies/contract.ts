@@ -44,7 +44,7 @@ export const deputyEvents = {
 export const deputyActions = {
   nameDeputy: action({
     summary:
-      "Name somebody who lives or works in one of the caller's buildings as deputy manager, for up to 100 days. They have the manager's permissions and notifications during that time",
+      "Appoint somebody who lives or works in one of the caller's buildings as deputy manager, for up to 100 days. They have the manager's permissions and notifications during that time",
     access: "manager",
     params: {
       userId: Id,
@@ -66,7 +66,7 @@ export const deputyActions = {
     rest: { method: "GET", path: "/deputies" },
   }),
   getDeputy: action({
-    summary: "One deputy",
+    summary: "Show a deputy",
     access: "user",
     params: byId,
     result: DeputySchema,

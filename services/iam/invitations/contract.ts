@@ -58,7 +58,7 @@ export const invitationActions = {
       residencyId: nullable(Id),
       unitId: nullable(Id),
       status: nullable(Type.String({ description: "Status of the residency." })),
-      role: nullable(Type.String({ description: "The role granted." })),
+      role: nullable(Type.String()),
     }),
     rest: { method: "POST", path: "/auth/accept-invitation" },
   }),

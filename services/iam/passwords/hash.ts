@@ -2,7 +2,7 @@
  * Hashes passwords with argon2id, using the parameters that OWASP recommends: 19 MiB of memory, 2 iterations,
  * parallelism 1.
  */
-import { createHash } from "node:crypto";
+import { createHash, randomBytes } from "node:crypto";
 import { hash, verify } from "@node-rs/argon2";
 import pLimit from "p-limit";
 import { normalisePassword } from "#shared/formats/password";
@@ -18,6 +18,19 @@ const limitConcurrency = pLimit(Math.max(1, THREAD_POOL_SIZE - 1));
 
 export const hashPassword = (password: string): Promise<string> =>
   limitConcurrency(() => hash(normalisePassword(password), OPTIONS));
+
+/** The start of a hash that stands for "no password". Its salt is "no password here" in base64. */
+const UNUSABLE_PREFIX = "$argon2id$v=19$m=19456,t=2,p=1$bm8gcGFzc3dvcmQgaGVyZQ$";
+
+/**
+ * Returns a well-formed hash that no password matches, for an account without a password. Nodes of earlier releases can
+ * read it, and a login takes as long as with any other hash.
+ */
+export const createUnusableHash = (): string =>
+  UNUSABLE_PREFIX + randomBytes(32).toString("base64").replace("=", "");
+
+export const hasPassword = ({ passwordHash }: { passwordHash: string }): boolean =>
+  !passwordHash.startsWith(UNUSABLE_PREFIX);
 
 let dummyHash: Promise<string> | undefined;
 

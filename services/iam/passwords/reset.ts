@@ -1,10 +1,21 @@
-/**
- * The background job for "forgot password". If the address has an account, the job publishes the event that causes the
- * reset e-mail.
- */
+/** The tokens for a password reset, and the background job that causes the e-mail with such a token. */
 import { type JobKind, untilDone } from "#backbone";
-import { newId } from "#backbone/basics";
+import { publishPasswordReset } from "../events.ts";
+import type { UserDoc } from "../model.ts";
 import { findUserByEmail } from "../repository.ts";
+import type { ResetClaims } from "../sessions/tokens.ts";
+import { computeFingerprint } from "./hash.ts";
+
+/** Returns the claims that a reset token must have to be valid for the account as it is now. */
+export const toResetClaims = ({
+  _id,
+  passwordHash,
+  linkVersion = 0,
+}: UserDoc): ResetClaims => ({
+  userId: _id,
+  passwordFingerprint: computeFingerprint(passwordHash),
+  linkVersion,
+});
 
 export const RESET_JOB = "reset";
 
@@ -14,14 +25,7 @@ export const resetJob: JobKind<"iam", { email: string }> = {
   async run({ data }, { store }) {
     const user = await findUserByEmail(store.db, data.email);
     if (!user) return async () => {};
-    return async (tx) => {
-      const resetId = newId();
-      tx.publish(
-        "password_reset.created",
-        { resetId, userId: user._id },
-        { aggregateId: resetId, aggregateVersion: 1 },
-      );
-    };
+    return async (tx) => publishPasswordReset(tx, user._id);
   },
   ...untilDone,
 };

@@ -5,7 +5,8 @@ import type { IamDeps } from "../deps.ts";
 import { publishRoleChanged } from "../events.ts";
 import { deleteUnauthorizedInvitations } from "../invitations/staff-invitations.ts";
 import { isSameGrant, type RoleChange, type UserDoc } from "../model.ts";
-import { changeUser, endSessions, users } from "../repository.ts";
+import { changeUser, users } from "../repository.ts";
+import { endAccess } from "../sessions/end-access.ts";
 
 /**
  * Grants or revokes one role. Only the code for deputies calls this function directly. Other code calls `appoint` or
@@ -24,11 +25,10 @@ export async function changeRole(
   const otherRoles = user.roles.filter((role) => !isSameGrant(role, grant));
   const hasRole = otherRoles.length < user.roles.length;
   if (hasRole === (to === "granted") && !change.endsSessions) return undefined;
-  const updatedUser = await changeUser(tx, userId, ({ sessionVersion }) => ({
-    roles: to === "granted" ? [...otherRoles, grant] : otherRoles,
-    sessionVersion: sessionVersion + (endsSessions ? 1 : 0),
-  }));
-  if (endsSessions) await endSessions(tx, userId);
+  const roles = to === "granted" ? [...otherRoles, grant] : otherRoles;
+  const updatedUser = endsSessions
+    ? await endAccess(tx, userId, "role_changed", () => ({ roles }))
+    : await changeUser(tx, userId, () => ({ roles }));
   if (to === "revoked") await deleteUnauthorizedInvitations(tx, updatedUser);
   publishRoleChanged(tx, updatedUser, change);
   tx.afterCommit(() => invalidateActorCache(userId));

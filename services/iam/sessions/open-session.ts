@@ -12,13 +12,14 @@ type Context = Pick<
 export async function openSession(
   { clientIp: ip, deps, logAccount, now, store }: Context,
   user: UserDoc,
-  device?: string,
+  { device, isPasswordOnly }: { device: string | undefined; isPasswordOnly: boolean },
 ) {
   logAccount(user._id);
   const { tokens } = await deps.loadSecrets();
   const clientInfo = {
     ...(device !== undefined && { device }),
     ...(ip !== "" && { ip }),
+    isPasswordOnly,
   };
   const { session, refreshToken } = newSession(user, now, clientInfo);
   const claims = {

@@ -28,6 +28,13 @@ export interface AccessClaims {
   sessionVersion: number;
 }
 
+export interface ResetClaims {
+  userId: string;
+  /** A digest of the current password hash. It changes with the password, so the token works only once. */
+  passwordFingerprint: string;
+  linkVersion: number;
+}
+
 export type TokenSettings = Pick<Env, "JWT_ISSUER" | "JWT_AUDIENCE" | "JWT_TTL_SECONDS">;
 
 export class Tokens {
@@ -74,8 +81,7 @@ export class Tokens {
 
   /**
    * Signs the token that verifies an e-mail address.
-   * @param registrationId ties the token to one registration. If somebody registers the address again with another
-   * password, this token stops working.
+   * @param registrationId the account's `registrationId`, or an empty string if it has none
    */
   signVerification(
     userId: string,
@@ -116,32 +122,27 @@ export class Tokens {
     return { userId: sub, email, registrationId: reg };
   }
 
-  /**
-   * Signs the token for a password reset.
-   * @param passwordFingerprint a digest of the current password hash; it changes with the password, so the token works
-   * only once
-   */
-  signReset(userId: string, passwordFingerprint: string, now: Date): Promise<string> {
-    return this.#sign({ pw: passwordFingerprint }, RESET_TYPE, userId, RESET_TTL_S, now);
+  signReset(
+    { userId, passwordFingerprint, linkVersion }: ResetClaims,
+    now: Date,
+  ): Promise<string> {
+    const claims = { pw: passwordFingerprint, lv: linkVersion };
+    return this.#sign(claims, RESET_TYPE, userId, RESET_TTL_S, now);
   }
 
   /**
    * Verifies a token for a password reset, and returns its claims.
    * @throws ResetExpiredError, ResetTokenError
    */
-  async readReset(
-    token: string,
-    now: Date,
-  ): Promise<{ userId: string; passwordFingerprint: string }> {
-    const { sub, pw } = await this.#verify(
-      token,
-      RESET_TYPE,
-      now,
-      ResetExpiredError,
-      ResetTokenError,
-    );
-    if (typeof sub !== "string" || typeof pw !== "string") throw new ResetTokenError();
-    return { userId: sub, passwordFingerprint: pw };
+  async readReset(token: string, now: Date): Promise<ResetClaims> {
+    const {
+      sub,
+      pw,
+      lv = 0,
+    } = await this.#verify(token, RESET_TYPE, now, ResetExpiredError, ResetTokenError);
+    if (typeof sub !== "string" || typeof pw !== "string" || typeof lv !== "number")
+      throw new ResetTokenError();
+    return { userId: sub, passwordFingerprint: pw, linkVersion: lv };
   }
 
   #sign(

@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto";
+import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
@@ -20,6 +21,17 @@ const checkUrl = (url: string | undefined, isPrivateAllowed: boolean): void => {
 
 const newSecret = (): string => `whsec_${randomBytes(32).toString("base64")}`;
 
+function publishUrlSet(
+  tx: Tx<"integrations">,
+  { _id: endpointId, ownerId }: EndpointDoc,
+): void {
+  tx.publish(
+    "webhook_endpoint.url_set",
+    { endpointId, ownerId },
+    { aggregateId: endpointId },
+  );
+}
+
 export const createEndpoint = implement(
   "integrations.createEndpoint",
   async ({ params, actor, store, now, deps }) => {
@@ -38,7 +50,10 @@ export const createEndpoint = implement(
       disabledBecause: null,
       deliveredAt: null,
     };
-    await store.inTransaction((tx) => endpoints(tx).insertOne(doc));
+    await store.inTransaction(async (tx) => {
+      endpoints(tx).later.insertOne(doc);
+      publishUrlSet(tx, doc);
+    });
     return { ...viewEndpoint(doc), secret: doc.secret };
   },
 );
@@ -79,6 +94,7 @@ export const updateEndpoint = implement(
         ...(changes.status === "active" && { ...toOwnerFields(actor), secretBy: null }),
         disabledBecause,
       });
+      if (hasNewUrl) publishUrlSet(tx, after);
       return viewEndpoint(after);
     });
   },

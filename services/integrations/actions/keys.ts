@@ -21,7 +21,11 @@ export const createKey = implement(
       expiresAt: later(now, expiresInDays * DAY_MS),
       lastUsedAt: null,
     };
-    await store.inTransaction((tx) => keys(tx).insertOne(doc));
+    await store.inTransaction(async (tx) => {
+      keys(tx).later.insertOne(doc);
+      const { _id: keyId, ownerId } = doc;
+      tx.publish("api_key.created", { keyId, ownerId }, { aggregateId: keyId });
+    });
     return { ...viewKey(doc), key: formatApiKey(doc._id, secret) };
   },
 );

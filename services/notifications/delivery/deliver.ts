@@ -21,9 +21,10 @@ import { isChannelEnabled, type PreferencesDoc } from "../preferences/preference
 import { assertNotQuietHours } from "../preferences/quiet-hours.ts";
 import { addGreetingAndLinks } from "../templates/mail/compose.ts";
 import { getCatalogue, render } from "../templates/render.ts";
-import { TEMPLATES, type TemplateVariables } from "../templates/templates.ts";
+import { TEMPLATES } from "../templates/templates.ts";
 import { isCritical, TOPICS } from "../topics.ts";
 import { findObsolete } from "../withdrawal/obsolete.ts";
+import { fetchAccountVariables, withFormerAddress } from "./account-mails.ts";
 import { buildPollJob } from "./follow-job.ts";
 import {
   type DeliveryResult,
@@ -135,13 +136,13 @@ async function attemptDelivery(
     assertNotQuietHours(preferences?.quietHours ?? null, person.timeZone, clock());
   // The variables are undefined if the notification is no longer needed, for example because the address is already
   // verified.
-  const variables = await (fetchSecretVariables(doc, person, tools) ??
+  const variables = await (fetchAccountVariables(doc, person, tools) ??
     doc.variables ??
     data.variables);
   const message = await buildMessage(tools, doc, person, variables);
   if (!message) return { ids, outcome: { status: "dropped" } };
   const firstDueAt = data.since ?? doc.createdAt;
-  const result = await sendToAll(tools, doc, person, {
+  const result = await sendToAll(tools, doc, withFormerAddress(person, doc), {
     ...message,
     repeated: attempts > 1,
     since: firstDueAt,
@@ -195,56 +196,6 @@ async function shouldSend(
   )
     return false;
   return (await findObsolete(tools, person, [doc], now)).size === 0;
-}
-
-/**
- * For an account e-mail that contains a token, such as a password reset, fetches the template's variables from the
- * `iam` service. This happens just before sending, so that the notification need not store the token. Returns undefined
- * for all other templates.
- */
-function fetchSecretVariables(
-  doc: NotificationDoc,
-  { _id: userId, displayName, timeZone }: PersonDoc,
-  { call, deps: { links } }: DeliverTools,
-) {
-  if (doc.template === "verify_email")
-    return call("iam.verificationToken", { userId }).then(
-      ({ alreadyVerified, token, expiresAt }) =>
-        alreadyVerified
-          ? undefined
-          : ({
-              displayName,
-              token,
-              link: links.verifyEmail(token),
-              expiresAt,
-              timeZone,
-            } satisfies TemplateVariables["verify_email"]),
-    );
-  if (doc.template === "email_change_old")
-    return call("iam.emailChange", { userId, changeId: doc.subject?.id ?? "" }).then(
-      ({ change }) =>
-        change
-          ? ({
-              displayName,
-              timeZone,
-              email: change.email,
-              link: change.tokens.old && links.confirmEmail(change.tokens.old),
-              expiresAt: change.expiresAt,
-            } satisfies TemplateVariables["email_change_old"])
-          : undefined,
-    );
-  if (doc.template === "reset_password")
-    return call("iam.resetToken", { userId }).then(
-      ({ token, expiresAt }) =>
-        ({
-          displayName,
-          timeZone,
-          token,
-          expiresAt,
-          link: links.resetPassword(token),
-        }) satisfies TemplateVariables["reset_password"],
-    );
-  return undefined;
 }
 
 type MessageDraft = Omit<Message, "address" | "repeated" | "since">;

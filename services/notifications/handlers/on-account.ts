@@ -1,8 +1,42 @@
 /** Notifications about the security of accounts. */
-import type { HandlersOf } from "#backbone";
+import type { HandlersOf, Tx } from "#backbone";
+import { findManagers } from "../directory/directory.ts";
 import { buildNewAddressJob } from "../letters/email-change.ts";
-import { notify } from "../planning/notify.ts";
-import { findPerson } from "../repository.ts";
+import { type CausingEvent, notify } from "../planning/notify.ts";
+import { findPerson, pushSubscriptions } from "../repository.ts";
+import type { TemplateVariables } from "../templates/templates.ts";
+
+/** Sends the e-mail "Your account has changed". Its link is added when it is sent. */
+const announce = (
+  tx: Tx<"notifications">,
+  event: CausingEvent,
+  userId: string,
+  details: Pick<TemplateVariables["account_changed"], "change" | "formerEmail"> & {
+    isPushOff?: boolean;
+  },
+): Promise<void> =>
+  notify(tx, event, {
+    to: [userId],
+    template: "account_changed",
+    variables: { isPushOff: false, link: "", ...details },
+  });
+
+/**
+ * Deletes the user's push subscriptions, and returns whether there were any. Those that were registered after `endedAt`
+ * stay, because the user may have logged in again before this service has received the event.
+ */
+async function endPush(
+  tx: Tx<"notifications">,
+  userId: string,
+  endedAt: Date,
+): Promise<boolean> {
+  const { deletedCount } = await pushSubscriptions(tx).deleteMany({
+    userId,
+    createdAt: { $lte: endedAt },
+    registeredAt: { $not: { $gt: endedAt } },
+  });
+  return deletedCount > 0;
+}
 
 export const onAccount = {
   /**
@@ -26,16 +60,46 @@ export const onAccount = {
       subject,
     });
     if (isFree)
-      await tx.schedule(
-        buildNewAddressJob({ userId, changeId, displayName, locale, timeZone }),
-      );
+      await tx.schedule(buildNewAddressJob({ userId, changeId, locale, timeZone }));
   },
   "user.second_factor_changed": async (event, tx) => {
-    const { userId, change } = event.payload;
+    const { userId, change, hasSecurityEvent = false } = event.payload;
     await notify(tx, event, {
       to: [userId],
       template: "second_factor_changed",
       variables: { change },
+      coveredBy: hasSecurityEvent && "account_changed",
+    });
+  },
+  "user.security_changed": async (event, tx) => {
+    const { userId, change, endsPush = false, formerEmail } = event.payload;
+    const isPushOff = endsPush && (await endPush(tx, userId, new Date(event.timestamp)));
+    // Logging out changes nothing that lasts, so it needs an e-mail only if it has turned push off.
+    if (change === "logged_out" && !isPushOff) return;
+    await announce(tx, event, userId, {
+      change,
+      isPushOff,
+      ...(formerEmail && { formerEmail }),
+    });
+  },
+  "api_key.created": (event, tx) =>
+    announce(tx, event, event.payload.ownerId, { change: "key_created" }),
+  "webhook_endpoint.url_set": (event, tx) =>
+    announce(tx, event, event.payload.ownerId, { change: "webhook_set" }),
+  "payout_account.changed": async (event, tx) => {
+    const { userId, before, after } = event.payload;
+    await notify(tx, event, {
+      to: [userId],
+      template: "iban_changed",
+      variables: { building: null, before, after },
+    });
+  },
+  "bank_account.changed": async (event, tx) => {
+    const { buildingId, building, before, after } = event.payload;
+    await notify(tx, event, {
+      to: await findManagers(tx, buildingId),
+      template: "iban_changed",
+      variables: { building, before, after },
     });
   },
   /** Notifies the webhook's owner, who might otherwise not notice that their application receives no more events. */

@@ -32,12 +32,11 @@ export const onUser = {
     const { userId, ...fields } = event.payload;
     const { displayName } = fields;
     await savePerson(tx, userId, fields, 1);
-    const variables = { displayName, ...TOKEN_PLACEHOLDERS };
     await notify(
       tx,
       event,
       { to: [userId], template: "welcome", variables: { displayName } },
-      { to: [userId], template: "verify_email", variables },
+      { to: [userId], template: "verify_email", variables: TOKEN_PLACEHOLDERS },
     );
   },
   /**
@@ -57,15 +56,18 @@ export const onUser = {
       await notify(tx, event, {
         to: [userId],
         template: "verify_email",
-        variables: { displayName, ...TOKEN_PLACEHOLDERS },
+        variables: TOKEN_PLACEHOLDERS,
       });
   },
   "password_reset.created": async (event, tx) => {
-    const variables = { displayName: "", ...TOKEN_PLACEHOLDERS };
+    const { userId, firstPassword } = event.payload;
+    // The address is saved here too, because a corrected address may not have arrived with `user.updated` yet.
+    if (firstPassword)
+      await savePerson(tx, userId, { email: firstPassword.email }, firstPassword.version);
     await notify(tx, event, {
-      to: [event.payload.userId],
-      template: "reset_password",
-      variables,
+      to: [userId],
+      template: firstPassword ? "choose_password" : "reset_password",
+      variables: TOKEN_PLACEHOLDERS,
     });
   },
   "user.updated": async ({ payload }, tx) => {

@@ -14,7 +14,6 @@ const JOB_KIND = "mail-new-address";
 interface EmailChangeData {
   userId: string;
   changeId: string;
-  displayName: string;
   locale: string;
   timeZone: string;
 }
@@ -29,13 +28,12 @@ export const buildNewAddressJob = (data: EmailChangeData): NewJob<EmailChangeDat
 export const mailNewAddress: JobKind<"notifications", EmailChangeData> = {
   kind: JOB_KIND,
   async run(job, tools) {
-    const { userId, changeId, displayName, locale, timeZone } = job.data;
+    const { userId, changeId, locale, timeZone } = job.data;
     const { change } = await tools.call("iam.emailChange", { userId, changeId });
     if (!change) return async () => {};
     const { email, tokens, expiresAt } = change;
     const template = "email_change_new";
     const variables = {
-      displayName,
       link: tools.deps.links.confirmEmail(tokens.new),
       expiresAt,
       timeZone,

@@ -36,6 +36,8 @@ export interface Links {
   subject(subject: NotificationSubject | null | undefined): string | undefined;
   /** The app's start page. An e-mail links to it if its subject has no page of its own. */
   app: string;
+  /** The page that lists an account's sessions, passkeys, keys, webhooks and calendar feeds. */
+  security: string;
 }
 
 /**
@@ -49,6 +51,7 @@ export function createLinks(appUrl: string, serverUrl: string): Links {
   return {
     prefixes: [`${appUrl}/`, `${serverUrl}/`],
     app: `${appUrl}/`,
+    security: `${appUrl}/settings/security`,
     verifyEmail: (token) => withToken("verify-email", token),
     resetPassword: (token) => withToken("reset-password", token),
     confirmEmail: (token) => withToken("confirm-email", token),

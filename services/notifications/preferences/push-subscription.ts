@@ -14,6 +14,8 @@ export interface SubscriptionDoc {
   endpoint: string;
   keys: { p256dh: string; auth: string };
   createdAt: Date;
+  /** When the browser last registered this subscription. Subscriptions of earlier releases lack the field. */
+  registeredAt?: Date;
 }
 
 /** The maximum number of push subscriptions per user. If a user adds another, their oldest one is deleted. */

@@ -19,17 +19,31 @@ export const SAMPLES: TemplateVariables = {
   ...VISIT_SAMPLES,
   welcome: { displayName: "Olga" },
   verify_email: {
-    displayName: "Olga",
     link: "https://app.example.com/verify-email#token=TOKEN",
     token: "TOKEN",
     ...expiry,
   },
   reset_password: {
-    displayName: "Olga",
     link: "https://app.example.com/reset-password#token=TOKEN",
     token: "TOKEN",
     ...expiry,
   },
+  choose_password: {
+    link: "https://app.example.com/reset-password#token=TOKEN",
+    token: "TOKEN",
+    ...expiry,
+  },
+  account_changed: {
+    change: "password_reset",
+    isPushOff: true,
+    link: "https://app.example.com/settings/security",
+    remaining: "some",
+    passkeys: "Phone",
+    keys: "Accounting",
+    webhooks: "hooks.example.com",
+    feeds: 1,
+  },
+  iban_changed: { building: "Rose House", before: "3000", after: "2051" },
   email_change_old: {
     displayName: "Olga",
     email: "olga@example.org",
@@ -37,7 +51,6 @@ export const SAMPLES: TemplateVariables = {
     ...expiry,
   },
   email_change_new: {
-    displayName: "Olga",
     link: "https://app.example.com/confirm-email#token=TOKEN",
     ...expiry,
   },

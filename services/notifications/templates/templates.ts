@@ -22,20 +22,9 @@ export interface TemplateVariables
     VisitVariables,
     DangerVariables {
   welcome: { displayName: string };
-  verify_email: {
-    displayName: string;
-    link: string;
-    token: string;
-    expiresAt: string;
-    timeZone: string;
-  };
-  reset_password: {
-    displayName: string;
-    link: string;
-    token: string;
-    expiresAt: string;
-    timeZone: string;
-  };
+  verify_email: MailedToken;
+  reset_password: MailedToken;
+  choose_password: MailedToken;
   email_change_old: {
     displayName: string;
     email: string;
@@ -47,13 +36,24 @@ export interface TemplateVariables
     expiresAt: string;
     timeZone: string;
   };
-  email_change_new: {
-    displayName: string;
-    link: string;
-    expiresAt: string;
-    timeZone: string;
-  };
+  email_change_new: Omit<MailedToken, "token">;
   second_factor_changed: { change: string };
+  account_changed: {
+    change: string;
+    /** True if the change has ended at least one push subscription. */
+    isPushOff: boolean;
+    /** If set, the e-mail goes to this address, which an administrator has replaced. */
+    formerEmail?: string;
+    link: string;
+    /** Whether other ways into the account remain after a reset. The following variables name them. */
+    remaining?: "some" | "none" | "unknown";
+    passkeys?: string;
+    keys?: string;
+    webhooks?: string;
+    feeds?: number;
+  };
+  /** `before` and `after` are the last four characters of the IBANs. `building` is null for a provider's own account. */
+  iban_changed: { building: string | null; before: string | null; after: string | null };
   /** `host` is the host name in the webhook's URL. */
   webhook_disabled: { host: string; reason: string };
   already_registered: { displayName: string };
@@ -184,6 +184,13 @@ export interface TemplateVariables
   resident_payment_returned: { returned: Money; isBounce: boolean; paidFor?: PaidFor };
   payment_reinstated: { paid: Money; paidFor?: PaidFor };
 }
+/** The variables of an e-mail with a token. It has no name to greet, because a stranger may have chosen that name. */
+interface MailedToken {
+  link: string;
+  token: string;
+  expiresAt: string;
+  timeZone: string;
+}
 /** The booking, quote or invoice that a payment is for. */
 interface PaidFor {
   type: string;
@@ -202,6 +209,9 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   welcome: { topic: "account", channels: ["in_app"] },
   verify_email: { topic: "account", channels: ["email"], includesGreeting: true },
   reset_password: { topic: "account", channels: ["email"], includesGreeting: true },
+  choose_password: { topic: "account", channels: ["email"], includesGreeting: true },
+  account_changed: { topic: "account", channels: ["email"], includesGreeting: true },
+  iban_changed: { topic: "account", channels: ["email"] },
   email_change_old: { topic: "account", channels: ["email"], includesGreeting: true },
   email_change_new: { topic: "account", channels: ["email"], includesGreeting: true },
   second_factor_changed: { topic: "account", channels: ["in_app", "email"] },

@@ -284,7 +284,7 @@ export type Messages = {
   };
   "notifications/email_change_new": {
     "title": string;
-    "body": (values: { displayName: string | number; expiresAt: string | number; link: string | number }) => string;
+    "body": (values: { expiresAt: string | number; link: string | number }) => string;
   };
   "notifications/email_change_old": {
     "title": string;
@@ -438,7 +438,19 @@ export type Messages = {
   };
   "notifications/reset_password": {
     "title": string;
-    "body": (values: { displayName: string | number; expiresAt: string | number; link: string | number; token: string | number }) => string;
+    "body": (values: { expiresAt: string | number; link: string | number; token: string | number }) => string;
+  };
+  "notifications/choose_password": {
+    "title": string;
+    "body": (values: { expiresAt: string | number; link: string | number; token: string | number }) => string;
+  };
+  "notifications/account_changed": {
+    "title": string;
+    "body": (values: { change: string | boolean; isPushOff: string | boolean; remaining: string | boolean; hasPasskeys: string | boolean; passkeys: string | number; hasKeys: string | boolean; keys: string | number; hasWebhooks: string | boolean; webhooks: string | number; hasFeeds: string | boolean; feeds: string | number; hasFormerEmail: string | boolean; link: string | number }) => string;
+  };
+  "notifications/iban_changed": {
+    "title": (values: { hasBuilding: string | boolean; building: string | number }) => string;
+    "body": (values: { hasAfter: string | boolean; after: string | number; hasBefore: string | boolean; before: string | number }) => string;
   };
   "notifications/residency_offered": {
     "title": (values: { unit: string | number; building: string | number }) => string;
@@ -522,7 +534,7 @@ export type Messages = {
   };
   "notifications/verify_email": {
     "title": string;
-    "body": (values: { displayName: string | number; expiresAt: string | number; link: string | number; token: string | number }) => string;
+    "body": (values: { expiresAt: string | number; link: string | number; token: string | number }) => string;
   };
   "notifications/visit_booked": {
     "title": (values: { isByStaff: string | boolean; number: string | number; hasTitle: string | boolean; title: string | number; hasName: string | boolean; name: string | number }) => string;

@@ -189,7 +189,7 @@ export const SETTINGS = {
     begins: true,
     help: [
       "Address of another app than the portal, for links in e-mails: {APP_URL}/verify-email, /reset-password, /tickets/{id},",
-      "/posts/{id}, /bookings/{id}, ... Default: {PUBLIC_URL}/app.",
+      "/posts/{id}, /bookings/{id}, /settings/security, ... Default: {PUBLIC_URL}/app.",
     ],
     example: "https://app.example.com",
   },

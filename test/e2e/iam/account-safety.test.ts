@@ -42,6 +42,51 @@ describe("mandatory second factor for managers", () => {
     await enrol(mona);
     expect((await addUnit()).status).toBe(201);
   });
+
+  it("after an enrolment, only sessions that have given more than a password, or are from an earlier release, have the role", async () => {
+    const { id, email, password } = await rest.newPerson(admin, "Nina");
+    await rest.ok(200, rest.as(admin).post(`/users/${id}/roles`, { role: "admin" }));
+    const logIn = () => rest.login(email, password);
+    const [earlier, intruder, owner] = [await logIn(), await logIn(), await logIn()];
+    await world.client
+      .db(`${world.env.DB_PREFIX}_iam`)
+      .collection("sessions")
+      .updateOne(
+        { _id: earlier.refreshToken.split(".")[0] },
+        { $unset: { isPasswordOnly: 1 } },
+      );
+    const phone = new Authenticator("app.example.com", "https://app.example.com");
+    const { body } = await rest
+      .as(owner)
+      .post("/users/me/passkeys/options", { currentPassword: password });
+    await rest.ok(
+      201,
+      rest.as(owner).post("/users/me/passkeys", {
+        name: "Phone",
+        credential: phone.create(body.options),
+      }),
+    );
+    const credential = phone.get((await rest.post("/auth/passkey/options")).body.options);
+    const byPasskey = await rest.post("/auth/passkey/login", { credential });
+    const { recoveryCodes } = await enrol(owner);
+    const byCode = await rest.post("/auth/login", {
+      email,
+      password,
+      code: recoveryCodes[0],
+    });
+    const tokens = [
+      intruder.token,
+      owner.token,
+      earlier.token,
+      byPasskey.body.accessToken,
+      byCode.body.accessToken,
+    ];
+    const responses = await Promise.all(
+      tokens.map((token) => rest.as({ token }).get("/users")),
+    );
+    expect(responses.map(({ status }) => status)).toEqual([403, 200, 200, 200, 200]);
+    expect((await rest.as(intruder).get("/users/me")).status).toBe(200);
+  });
 });
 
 describe("second factor", () => {
@@ -70,6 +115,21 @@ describe("second factor", () => {
       required: false,
       recoveryCodesLeft: 9,
     });
+  });
+
+  it("new recovery codes are announced by e-mail", async () => {
+    const otto = await rest.newPerson(admin, "Otto");
+    const { recoveryCodes } = await enrol(otto);
+    await rest.settled();
+    const body = { currentPassword: otto.password, code: recoveryCodes[0] };
+    await rest.ok(
+      200,
+      rest.as(otto).post("/users/me/second-factor/recovery-codes", body),
+    );
+    await rest.settled();
+    const [mail] = (await rest.as(admin).get(`/ops/deliveries?to=${otto.email}`)).body
+      .items;
+    expect(mail.text).toContain("New recovery codes were created.");
   });
 
   it("five wrong codes block the login, and the secret and recovery codes are not stored in plain text", async () => {

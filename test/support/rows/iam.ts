@@ -58,6 +58,10 @@ export const iamRows: Record<string, Row> = {
   },
   "iam.renewRecoveryCodes": { gets: failingWith(401, SELF), ends: true },
   "iam.disableSecondFactor": { gets: SELF, ends: true },
+  "iam.logoutUser": {
+    gets: ADMIN,
+    asks: async ({ another }) => ({ id: (await another("residentB")).id }),
+  },
   "iam.resetSecondFactor": {
     gets: ADMIN,
     asks: async ({ another }) => ({ id: (await another("residentB")).id }),

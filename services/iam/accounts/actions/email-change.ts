@@ -2,15 +2,21 @@ import type { Tx } from "#backbone";
 import { later, newId } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
-import { EmailTakenError, EmailTokenError, SameEmailError } from "../../errors.ts";
 import {
-  publishEmailVerified,
+  EmailTakenError,
+  EmailTokenError,
+  OwnerLoginNeededError,
+  SameEmailError,
+} from "../../errors.ts";
+import {
   publishRegistrationRepeated,
+  publishSecurityChanged,
   publishUpdated,
 } from "../../events.ts";
-import type { EmailChange } from "../../model.ts";
+import type { EmailChange, UserDoc } from "../../model.ts";
 import { changeUser, findUser, users } from "../../repository.ts";
 import { countAttempt, emailChangeLimit } from "../../sessions/attempt-limits.ts";
+import { endAccess } from "../../sessions/end-access.ts";
 import { reauthenticate } from "../../sessions/reauthenticate.ts";
 import {
   type AddressKind,
@@ -19,6 +25,7 @@ import {
   EMAIL_CHANGE_TTL_MS,
   readEmailToken,
 } from "../email-change.ts";
+import { announceVerified } from "../registration.ts";
 
 /**
  * Starts a change of the caller's e-mail address. The response is the same whether or not the new address already has
@@ -30,42 +37,50 @@ export const changeEmail = implement("iam.changeEmail", async (context) => {
   const { _id: userId, email: currentEmail } = await reauthenticate(context, credentials);
   if (email === currentEmail) throw new SameEmailError();
   await countAttempt(context.store.db, emailChangeLimit(userId), context.now);
-  await context.store.inTransaction((tx) => startEmailChange(tx, userId, email, []));
+  await context.store.inTransaction((tx) => startEmailChange(tx, userId, email, false));
   return {};
 });
 
 /**
  * Lets an administrator start a change of address for a user who has lost access to the old address. The administrator
- * vouches for the user, so the old address counts as confirmed.
+ * vouches for the user, so the old address counts as confirmed. Administrators can list all accounts, so they may be told
+ * that the new address is taken.
  */
 export const replaceEmail = implement(
   "iam.replaceEmail",
   async ({ params: { id, email }, store }) => {
-    await store.inTransaction((tx) => startEmailChange(tx, id, email, ["old"]));
+    await store.inTransaction((tx) => startEmailChange(tx, id, email, true));
     return {};
   },
 );
 
 /**
  * Stores a pending change of address, and publishes the event that causes the confirmation e-mails.
- * @param confirmed the addresses that need no confirmation
- * @throws NotFoundError, SameEmailError
+ * @throws NotFoundError, SameEmailError, EmailTakenError
  */
 async function startEmailChange(
   tx: Tx<"iam">,
   userId: string,
   email: string,
-  confirmed: EmailChange["confirmed"],
+  isByAdmin: boolean,
 ): Promise<void> {
   const existingUser = await users(tx).findOne({ email });
   const expiresAt = later(tx.now, EMAIL_CHANGE_TTL_MS);
-  const emailChange: EmailChange = { id: newId(), email, confirmed, expiresAt };
+  const confirmed: AddressKind[] = isByAdmin ? ["old"] : [];
+  const emailChange: EmailChange = {
+    id: newId(),
+    email,
+    confirmed,
+    isByAdmin,
+    expiresAt,
+  };
   await changeUser(tx, userId, (user) => {
     if (user.email === email) throw new SameEmailError();
     return { emailChange };
   });
   const changeId = emailChange.id;
   const isAddressUnused = !existingUser?.emailVerifiedAt;
+  if (isByAdmin && !isAddressUnused) throw new EmailTakenError();
   tx.publish(
     "email_change.created",
     { changeId, userId, isFree: isAddressUnused },
@@ -76,17 +91,22 @@ async function startEmailChange(
 
 export const confirmEmail = implement(
   "iam.confirmEmail",
-  async ({ deps, params, store }) => {
+  async ({ deps, params, actorOrNull, store }) => {
     const { keys } = await deps.loadSecrets();
     const { userId, changeId, side } = readEmailToken(keys, params.token);
     return store
       .inTransaction(async (tx) => {
         const user = await users(tx).findOne({ _id: userId });
         const pendingChange = user?.emailChange;
-        if (pendingChange?.id !== changeId || pendingChange.expiresAt <= tx.now)
+        if (!user || pendingChange?.id !== changeId || pendingChange.expiresAt <= tx.now)
           throw new EmailTokenError();
+        // Without this check, a stranger could ask to move their own account to somebody else's address, and that person
+        // might confirm it unawares. Only an administrator can have asked for an unverified account.
+        const isByOwner = !pendingChange.isByAdmin && user.emailVerifiedAt !== null;
+        if (params.requireLogin && isByOwner && actorOrNull?.userId !== userId)
+          throw new OwnerLoginNeededError();
         const { updatedChange: next, waitingFor } = confirmAddress(pendingChange, side);
-        if (waitingFor === null) await applyEmailChange(tx, userId, pendingChange.email);
+        if (waitingFor === null) await applyEmailChange(tx, user, pendingChange);
         else await changeUser(tx, userId, () => ({ emailChange: next }));
         return { changed: waitingFor === null, waitingFor };
       })
@@ -98,8 +118,8 @@ export const confirmEmail = implement(
 
 async function applyEmailChange(
   tx: Tx<"iam">,
-  userId: string,
-  email: string,
+  user: UserDoc,
+  { email, isByAdmin }: EmailChange,
 ): Promise<void> {
   // If an unverified account has the new address, that account is deleted. Otherwise anybody could block an address by
   // registering it without owning it.
@@ -113,13 +133,15 @@ async function applyEmailChange(
       { aggregateId: _id, aggregateVersion: version + 1 },
     );
   }
-  const updatedUser = await changeUser(tx, userId, () => ({
+  const updatedUser = await endAccess(tx, user._id, "email_changed", () => ({
     email,
     emailVerifiedAt: tx.now,
-    emailChange: null,
   }));
   publishUpdated(tx, updatedUser, { email });
-  publishEmailVerified(tx, updatedUser);
+  announceVerified(tx, updatedUser);
+  // An address that was never verified is not told, because it may be a stranger's.
+  if (isByAdmin && user.emailVerifiedAt)
+    publishSecurityChanged(tx, user._id, "email_replaced", { formerEmail: user.email });
 }
 
 export const emailChange = implement(

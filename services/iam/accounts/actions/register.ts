@@ -1,9 +1,14 @@
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { EmailTakenError } from "../../errors.ts";
-import { newUser, type UserDoc, viewUser } from "../../model.ts";
-import { hashPassword } from "../../passwords/hash.ts";
+import { newUser, viewUser } from "../../model.ts";
+import {
+  createUnusableHash,
+  hashPassword,
+  passwordMatches,
+} from "../../passwords/hash.ts";
 import { checkPassword } from "../../passwords/strength.ts";
+import { findUserByEmail } from "../../repository.ts";
 import { saveRegistration } from "../registration.ts";
 
 /**
@@ -11,20 +16,27 @@ import { saveRegistration } from "../registration.ts";
  * which addresses are registered.
  */
 export const register = implement("iam.register", async ({ params, store, now }) => {
-  await checkPassword(params.password, [params.email, params.displayName]);
-  const { email, displayName, locale = "en", timeZone = "UTC" } = params;
-  const registration = {
-    email,
-    passwordHash: await hashPassword(params.password),
-    displayName,
-    locale,
-    timeZone,
+  const { email, password, locale = "en", timeZone = "UTC" } = params;
+  const { displayName = email.slice(0, email.lastIndexOf("@")) } = params;
+  if (password !== undefined) await checkPassword(password, [email, displayName]);
+  const passwordHash =
+    password === undefined ? createUnusableHash() : await hashPassword(password);
+  const user = newUser(
+    newId(),
+    { email, passwordHash, displayName, locale, timeZone },
+    now,
+  );
+  const save = async (): Promise<void> => {
+    const account = await findUserByEmail(store.db, email);
+    // A password is always compared with some hash, so that the response time doesn't reveal which addresses are
+    // registered. It is never compared with that of a verified account.
+    const pendingHash = account?.emailVerifiedAt ? undefined : account?.passwordHash;
+    const isSamePassword =
+      password !== undefined && (await passwordMatches(pendingHash, password));
+    await store.inTransaction((tx) =>
+      saveRegistration(tx, user, account && { id: account._id, isSamePassword }),
+    );
   };
-  const user: UserDoc = {
-    ...newUser(newId(), registration, now),
-    registrationId: newId(),
-  };
-  const save = () => store.inTransaction((tx) => saveRegistration(tx, user));
   // Tries once more if a concurrent request has just registered the same address. The second attempt finds that
   // account.
   await save().catch((error: unknown) =>

@@ -1,10 +1,14 @@
 import { later, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { AlreadyVerifiedError, VerificationTokenError } from "../../errors.ts";
-import { publishEmailVerified } from "../../events.ts";
-import { viewUser } from "../../model.ts";
+import { publishUpdated } from "../../events.ts";
+import { type UserDoc, viewUser } from "../../model.ts";
+import { hashPassword } from "../../passwords/hash.ts";
+import { checkPassword } from "../../passwords/strength.ts";
 import { changeUser, findUser } from "../../repository.ts";
+import { endAccess } from "../../sessions/end-access.ts";
 import { VERIFICATION_TTL_S } from "../../sessions/tokens.ts";
+import { announceVerified } from "../registration.ts";
 
 export const verificationToken = implement(
   "iam.verificationToken",
@@ -29,22 +33,26 @@ export const verificationToken = implement(
 export const verifyEmail = implement(
   "iam.verifyEmail",
   async ({ deps: { loadSecrets }, params, store, now }) => {
+    const { token, password, ...profile } = params;
     const { tokens } = await loadSecrets();
-    const { userId, email, registrationId } = await tokens.readVerification(
-      params.token,
-      now,
-    );
+    const { userId, email, registrationId } = await tokens.readVerification(token, now);
+    if (password !== undefined)
+      await checkPassword(password, [email, profile.displayName ?? ""]);
+    const passwordHash = password && (await hashPassword(password));
+    const verify = (storedUser: UserDoc): Partial<UserDoc> => {
+      if (storedUser.email !== email) throw new VerificationTokenError();
+      if (storedUser.emailVerifiedAt) throw new AlreadyVerifiedError();
+      // Rejects the token if a node of an earlier release has since stored the password of another registration.
+      if ((storedUser.registrationId ?? "") !== registrationId)
+        throw new VerificationTokenError();
+      return { ...profile, ...(passwordHash && { passwordHash }), emailVerifiedAt: now };
+    };
     return store.inTransaction(async (tx) => {
-      const user = await changeUser(tx, userId, (storedUser) => {
-        if (storedUser.email !== email) throw new VerificationTokenError();
-        if (storedUser.emailVerifiedAt) throw new AlreadyVerifiedError();
-        // Rejects the token if the address has been registered again since, because only the latest registration's
-        // e-mail is valid.
-        if ((storedUser.registrationId ?? "") !== registrationId)
-          throw new VerificationTokenError();
-        return { emailVerifiedAt: now };
-      });
-      publishEmailVerified(tx, user);
+      const user = passwordHash
+        ? await endAccess(tx, userId, "first_password", verify)
+        : await changeUser(tx, userId, verify);
+      if (Object.keys(profile).length > 0) publishUpdated(tx, user, profile);
+      announceVerified(tx, user);
       return viewUser(user);
     });
   },

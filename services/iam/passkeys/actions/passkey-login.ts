@@ -50,5 +50,5 @@ export const passkeyLogin = implement("iam.passkeyLogin", async (context) => {
     lastUsedAt: now,
   };
   await passkeys(store.db).updateOne({ _id: id }, { $set: usageFields });
-  return openSession(context, user, params.device);
+  return openSession(context, user, { device: params.device, isPasswordOnly: false });
 });

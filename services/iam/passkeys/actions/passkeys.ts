@@ -4,6 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { canAddWithinLimit } from "#shared/mongo/limits";
 import { PasskeyInvalidError, TooManyPasskeysError } from "../../errors.ts";
+import { publishSecurityChanged } from "../../events.ts";
 import { reauthenticate } from "../../sessions/reauthenticate.ts";
 import {
   consumeChallenge,
@@ -81,6 +82,7 @@ export const createPasskey = implement(
       await collection.insertOne(doc).catch((error: unknown) => {
         throw isDuplicateKey(error) ? new PasskeyInvalidError() : error;
       });
+      publishSecurityChanged(tx, userId, "passkey_added");
       return viewPasskey(doc);
     });
   },
@@ -98,6 +100,7 @@ export const deletePasskey = implement(
     await store.inTransaction(async (tx) => {
       const { deletedCount } = await passkeys(tx).deleteOne({ id, userId });
       if (deletedCount === 0) throw new NotFoundError("The passkey");
+      publishSecurityChanged(tx, userId, "passkey_removed");
     });
     return {};
   },

@@ -1,8 +1,9 @@
 import { implement } from "#shared/domain/implement";
 import { SessionEndedError, WrongPasswordError } from "../../errors.ts";
 import { withPassword } from "../../model.ts";
-import { changeUser, endSessions, findUser } from "../../repository.ts";
+import { findUser } from "../../repository.ts";
 import { checkWithLimits, loginLimits } from "../../sessions/attempt-limits.ts";
+import { endAccess } from "../../sessions/end-access.ts";
 import { hashPassword, passwordMatches } from "../hash.ts";
 import { checkPassword } from "../strength.ts";
 
@@ -23,13 +24,12 @@ export const changePassword = implement(
       "newPassword",
     );
     const passwordHash = await hashPassword(params.newPassword);
-    await store.inTransaction(async (tx) => {
-      await changeUser(tx, userId, (user) => {
+    await store.inTransaction((tx) =>
+      endAccess(tx, userId, "password_changed", (user) => {
         if (user.passwordHash !== account.passwordHash) throw new WrongPasswordError();
-        return withPassword(user, passwordHash);
-      });
-      await endSessions(tx, userId);
-    });
+        return withPassword(passwordHash);
+      }),
+    );
     invalidateActorCache(userId);
     return {};
   },

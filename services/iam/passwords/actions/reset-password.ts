@@ -1,33 +1,40 @@
+import { isDeepStrictEqual } from "node:util";
 import { implement } from "#shared/domain/implement";
 import { ResetTokenError } from "../../errors.ts";
 import { publishEmailVerified } from "../../events.ts";
-import { withPassword } from "../../model.ts";
-import { changeUser, endSessions, findUser } from "../../repository.ts";
-import { computeFingerprint, hashPassword } from "../hash.ts";
+import { type UserDoc, withPassword } from "../../model.ts";
+import { findUser } from "../../repository.ts";
+import { endAccess } from "../../sessions/end-access.ts";
+import { hashPassword, hasPassword } from "../hash.ts";
+import { toResetClaims } from "../reset.ts";
 import { checkPassword } from "../strength.ts";
 
 export const resetPassword = implement(
   "iam.resetPassword",
   async ({ deps: { loadSecrets, invalidateActorCache }, params, store, now }) => {
     const { tokens } = await loadSecrets();
-    const { userId, passwordFingerprint } = await tokens.readReset(params.token, now);
+    const claims = await tokens.readReset(params.token, now);
+    const { userId } = claims;
+    const fitsToken = (user: UserDoc): boolean =>
+      isDeepStrictEqual(toResetClaims(user), claims);
     const account = await findUser(store.db, userId);
-    if (!account || computeFingerprint(account.passwordHash) !== passwordFingerprint)
-      throw new ResetTokenError();
+    if (!account || !fitsToken(account)) throw new ResetTokenError();
     await checkPassword(params.password, [account.email, account.displayName]);
     const passwordHash = await hashPassword(params.password);
+    const cause =
+      account.emailVerifiedAt && hasPassword(account)
+        ? "password_reset"
+        : "first_password";
     await store.inTransaction(async (tx) => {
-      const updatedUser = await changeUser(tx, userId, (user) => {
+      const updatedUser = await endAccess(tx, userId, cause, (user) => {
         // Checks again inside the transaction. If two requests use the same token at once, the second one finds the
         // password changed, and fails.
-        if (computeFingerprint(user.passwordHash) !== passwordFingerprint)
-          throw new ResetTokenError();
+        if (!fitsToken(user)) throw new ResetTokenError();
         // The reset token came by e-mail, so using it also verifies the address.
         const emailVerifiedAt = user.emailVerifiedAt ?? now;
-        return { ...withPassword(user, passwordHash), emailVerifiedAt };
+        return { ...withPassword(passwordHash), emailVerifiedAt };
       });
       if (!account.emailVerifiedAt) publishEmailVerified(tx, updatedUser);
-      await endSessions(tx, userId);
     });
     invalidateActorCache(userId);
     return {};

@@ -2,7 +2,7 @@ import { later, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findUser } from "../../repository.ts";
 import { RESET_TTL_S } from "../../sessions/tokens.ts";
-import { computeFingerprint } from "../hash.ts";
+import { toResetClaims } from "../reset.ts";
 
 export const resetToken = implement(
   "iam.resetToken",
@@ -11,7 +11,8 @@ export const resetToken = implement(
     if (!user) throw new NotFoundError("The user");
     const { tokens } = await loadSecrets();
     return {
-      token: await tokens.signReset(user._id, computeFingerprint(user.passwordHash), now),
+      token: await tokens.signReset(toResetClaims(user), now),
+      email: user.email,
       expiresAt: later(now, RESET_TTL_S * 1000).toISOString(),
     };
   },

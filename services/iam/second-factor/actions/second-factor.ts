@@ -5,10 +5,11 @@ import {
   SecondFactorWrongError,
   SessionEndedError,
 } from "../../errors.ts";
-import { publishSecondFactor } from "../../events.ts";
+import { publishSecondFactor, publishSecurityChanged } from "../../events.ts";
 import { needsSecondFactor, type SecondFactor, type UserDoc } from "../../model.ts";
-import { changeUser, endSessions, findUser } from "../../repository.ts";
+import { changeUser, findUser, sessions } from "../../repository.ts";
 import { checkWithLimits, codeLimits } from "../../sessions/attempt-limits.ts";
+import { endAccess } from "../../sessions/end-access.ts";
 import { reauthenticate } from "../../sessions/reauthenticate.ts";
 import { buildOtpUri, newRecoveryCodes, newSecret, verifyTotpCode } from "../codes.ts";
 
@@ -50,7 +51,7 @@ export const beginSecondFactor = implement("iam.beginSecondFactor", async (conte
 export const confirmSecondFactor = implement(
   "iam.confirmSecondFactor",
   async (context) => {
-    const { params, store, now, clientIp, deps } = context;
+    const { params, actor, store, now, clientIp, deps } = context;
     const { _id, secondFactorBegun: pendingSetup } = await loadCaller(context);
     const { sealer } = await deps.loadSecrets();
     let step: number | undefined;
@@ -80,6 +81,10 @@ export const confirmSecondFactor = implement(
         recovery: hashes,
       };
       await saveSecondFactor(tx, _id, secondFactor, "enabled");
+      await sessions(tx).updateOne(
+        { _id: actor.sessionId },
+        { $set: { isPasswordOnly: false } },
+      );
     });
     deps.invalidateActorCache(_id);
     return { recoveryCodes: codes };
@@ -94,6 +99,7 @@ export const renewRecoveryCodes = implement("iam.renewRecoveryCodes", async (con
       if (!secondFactor?.confirmedAt) throw new SecondFactorWrongError();
       return { secondFactor: { ...secondFactor, recovery: hashes } };
     });
+    publishSecurityChanged(tx, _id, "recovery_codes_renewed");
   });
   return { recoveryCodes: codes };
 });
@@ -115,11 +121,11 @@ export const resetSecondFactor = implement(
   async ({ params: { id }, actor, store, deps: { invalidateActorCache } }) => {
     if (id === actor.userId) throw new OwnSecondFactorError();
     await store.inTransaction(async (tx) => {
-      await saveSecondFactor(tx, id, null, "reset");
-      await changeUser(tx, id, ({ sessionVersion }) => ({
-        sessionVersion: sessionVersion + 1,
+      const user = await endAccess(tx, id, "second_factor_reset", () => ({
+        secondFactor: null,
+        secondFactorBegun: null,
       }));
-      await endSessions(tx, id);
+      publishSecondFactor(tx, user, "reset");
     });
     invalidateActorCache(id);
     return {};
@@ -130,7 +136,7 @@ async function saveSecondFactor(
   tx: Tx<"iam">,
   userId: string,
   secondFactor: SecondFactor | null,
-  change: "enabled" | "disabled" | "reset",
+  change: "enabled" | "disabled",
 ): Promise<void> {
   const updatedUser = await changeUser(tx, userId, () => ({
     secondFactor,

@@ -36,7 +36,7 @@ async function loadActor(context: ActionContext<"iam.authenticate">): Promise<Ac
   if (hasEnded || !user || user.sessionVersion !== sessionVersion)
     throw new SessionEndedError();
   return toActor(
-    managersNeedSecondFactor ? applySecondFactorRule(user) : user,
+    managersNeedSecondFactor ? applySecondFactorRule(user, session) : user,
     sessionId,
   );
 }

@@ -29,5 +29,6 @@ export const login = implement("iam.login", async (context) => {
   if (isOutdated) await renewHash(store.db, user, await hashPassword(params.password));
   const { sealer } = await deps.loadSecrets();
   await checkSecondFactor({ db: store.db, sealer, now, ip: clientIp }, user, params.code);
-  return openSession(context, user, params.device);
+  const isPasswordOnly = !user.secondFactor?.confirmedAt;
+  return openSession(context, user, { device: params.device, isPasswordOnly });
 });

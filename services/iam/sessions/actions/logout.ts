@@ -1,5 +1,6 @@
-import { implement } from "#shared/domain/implement";
-import { changeUser, endSession, endSessions } from "../../repository.ts";
+import { type ActionContext, implement } from "#shared/domain/implement";
+import { endSession } from "../../repository.ts";
+import { endAccess } from "../end-access.ts";
 
 export const logout = implement(
   "iam.logout",
@@ -10,16 +11,19 @@ export const logout = implement(
   },
 );
 
-export const logoutAll = implement(
-  "iam.logoutAll",
-  async ({ deps: { invalidateActorCache }, actor, store }) => {
-    await store.inTransaction(async (tx) => {
-      await changeUser(tx, actor.userId, (user) => ({
-        sessionVersion: user.sessionVersion + 1,
-      }));
-      await endSessions(tx, actor.userId);
-    });
-    invalidateActorCache(actor.userId);
-    return {};
-  },
+export const logoutAll = implement("iam.logoutAll", (context) =>
+  logOutEverywhere(context, context.actor.userId),
 );
+
+export const logoutUser = implement("iam.logoutUser", (context) =>
+  logOutEverywhere(context, context.params.id),
+);
+
+async function logOutEverywhere(
+  { deps, store }: Pick<ActionContext<"iam.logoutAll">, "deps" | "store">,
+  userId: string,
+): Promise<Record<string, never>> {
+  await store.inTransaction((tx) => endAccess(tx, userId, "logged_out"));
+  deps.invalidateActorCache(userId);
+  return {};
+}

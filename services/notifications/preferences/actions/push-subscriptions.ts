@@ -40,6 +40,7 @@ export const createPushSubscription = implement(
         endpoint,
         keys,
         createdAt: ownSubscription?.createdAt ?? tx.now,
+        registeredAt: tx.now,
       };
       const { _id, ...fields } = doc;
       await collection.updateOne({ _id }, { $set: fields }, { upsert: true });

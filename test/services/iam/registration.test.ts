@@ -1,0 +1,195 @@
+/** Tests that only somebody who reads an address's e-mail ends up with the password of its account. */
+import { describe, expect, it } from "@jest/globals";
+import { HOUR_MS, newId } from "#backbone/basics";
+import { removeOverwrittenPasswords } from "../../../services/iam/accounts/remove-overwritten-passwords.ts";
+import schema from "../../../services/iam/iam.service.ts";
+import { users } from "../../../services/iam/repository.ts";
+import { setUpService } from "../../support/services/service.ts";
+
+const iam = await setUpService(schema);
+const [HERS, OTHER] = ["violet harbour lantern", "granite meadow whistle"];
+const admin = {
+  userId: newId(),
+  sessionId: newId(),
+  roles: [{ role: "admin", buildingId: null }],
+  memberships: [],
+};
+
+/** Registers a new address once with each of the passwords. */
+async function register(...passwords) {
+  const email = `olga.${newId().slice(-4)}@example.com`;
+  const ids = [];
+  for (const password of passwords)
+    ids.push(
+      (await iam.call("iam.register", { email, ...(password && { password }) })).id,
+    );
+  return { email, userId: ids[0] };
+}
+async function verify({ userId }, params = {}) {
+  const { token } = await iam.call("iam.verificationToken", { userId });
+  return iam.call("iam.verifyEmail", { token, ...params });
+}
+const opens = ({ email }, password) =>
+  iam.call("iam.login", { email, password }).then(
+    () => true,
+    (error) => (error.code === "WRONG_CREDENTIALS" ? false : Promise.reject(error)),
+  );
+const findInvitations = ({ userId }) =>
+  iam.published("password_reset.created", { userId });
+async function loadTokens({ userId }) {
+  const { changeId } = (await iam.published("email_change.created", { userId })).at(-1);
+  return (await iam.call("iam.emailChange", { userId, changeId })).change.tokens;
+}
+
+describe("verifying with the token alone", () => {
+  it.each([
+    ["once", [HERS]],
+    ["three times", [HERS, HERS, HERS]],
+  ])("keeps a password that was registered %s", async (_, passwords) => {
+    const account = await register(...passwords);
+    await verify(account);
+    expect(await opens(account, HERS)).toBe(true);
+    expect(await findInvitations(account)).toEqual([]);
+  });
+
+  it("keeps the password after a double click", async () => {
+    const params = { email: "twice@example.com", password: HERS };
+    await Promise.all([
+      iam.call("iam.register", params),
+      iam.call("iam.register", params),
+    ]);
+    const [{ userId }] = await iam.published("user.created", { email: params.email });
+    await verify({ userId });
+    expect(await opens(params, HERS)).toBe(true);
+  });
+
+  it.each([
+    ["the owner and then a stranger", [HERS, OTHER]],
+    ["a stranger twice and then the owner", [OTHER, OTHER, HERS]],
+    [
+      "a stranger, the owner without a password, and the stranger again",
+      [OTHER, null, OTHER],
+    ],
+    ["the owner without a password and then a stranger", [null, OTHER]],
+  ])(
+    "keeps no password and asks for one, if the address was registered by %s",
+    async (_, passwords) => {
+      const account = await register(...passwords);
+      await verify(account);
+      expect([await opens(account, HERS), await opens(account, OTHER)]).toEqual([
+        false,
+        false,
+      ]);
+      expect(await findInvitations(account)).toMatchObject([
+        { firstPassword: { email: account.email } },
+      ]);
+      const { token } = await iam.call("iam.resetToken", { userId: account.userId });
+      await iam.call("iam.resetPassword", { token, password: HERS });
+      expect(await opens(account, HERS)).toBe(true);
+      expect(
+        await iam.published("user.security_changed", { userId: account.userId }),
+      ).toEqual([]);
+    },
+  );
+});
+
+describe("verifying with a password", () => {
+  it("replaces a stranger's password and profile, and a weak password leaves the link usable", async () => {
+    const account = await register(OTHER);
+    await expect(verify(account, { password: "password1234" })).rejects.toMatchObject({
+      code: "WEAK_PASSWORD",
+    });
+    const profile = { displayName: "Olga", locale: "de", timeZone: "Europe/Berlin" };
+    expect(await verify(account, { password: HERS, ...profile })).toMatchObject(profile);
+    expect([await opens(account, HERS), await opens(account, OTHER)]).toEqual([
+      true,
+      false,
+    ]);
+    expect(await iam.published("user.updated", { userId: account.userId })).toMatchObject(
+      [{ changed: profile }],
+    );
+    expect(await findInvitations(account)).toEqual([]);
+  });
+
+  it("works with the first e-mail after a later registration, and only once", async () => {
+    const account = await register(null);
+    const { token } = await iam.call("iam.verificationToken", { userId: account.userId });
+    await iam.call("iam.register", { email: account.email, password: OTHER });
+    await iam.call("iam.verifyEmail", { token, password: HERS });
+    await expect(
+      iam.call("iam.verifyEmail", { token, password: OTHER }),
+    ).rejects.toMatchObject({ code: "EMAIL_ALREADY_VERIFIED" });
+    await iam.call("iam.register", { email: account.email, password: OTHER });
+    expect(await opens(account, HERS)).toBe(true);
+  });
+});
+
+describe("a change of address", () => {
+  it.each([
+    ["keeps the only password", [HERS], true],
+    ["asks for a password if two were registered", [HERS, OTHER], false],
+  ])("that corrects a mistyped address %s", async (_, passwords, isKept) => {
+    const account = await register(...passwords);
+    const email = `corrected.${account.email}`;
+    await iam.as(admin)("iam.replaceEmail", { id: account.userId, email });
+    await iam.call("iam.confirmEmail", {
+      token: (await loadTokens(account)).new,
+      requireLogin: true,
+    });
+    expect([await opens({ email }, HERS), await opens({ email }, OTHER)]).toEqual([
+      isKept,
+      false,
+    ]);
+    expect(await findInvitations(account)).toMatchObject(
+      isKept ? [] : [{ firstPassword: { email } }],
+    );
+  });
+
+  it("that a user has asked for needs that user's login if `requireLogin` is sent", async () => {
+    const account = await register(OTHER);
+    await verify(account);
+    const asOwner = iam.as({ ...admin, userId: account.userId, roles: [] });
+    await asOwner("iam.changeEmail", {
+      email: "resident@example.com",
+      currentPassword: OTHER,
+    });
+    const tokens = await loadTokens(account);
+    await iam.call("iam.confirmEmail", { token: tokens.old });
+    const params = { token: tokens.new, requireLogin: true };
+    for (const call of [iam.call, iam.as(admin)])
+      await expect(call("iam.confirmEmail", params)).rejects.toMatchObject({
+        code: "OWNER_LOGIN_NEEDED",
+      });
+    expect(await asOwner("iam.confirmEmail", params)).toMatchObject({ changed: true });
+  });
+
+  it("by an administrator is rejected if a verified account has the address, but not if an unverified one has it", async () => {
+    const [account, other] = [await register(HERS), await register(OTHER)];
+    const replace = () =>
+      iam.as(admin)("iam.replaceEmail", { id: account.userId, email: other.email });
+    await replace();
+    await verify(other);
+    await expect(replace()).rejects.toMatchObject({ code: "EMAIL_TAKEN" });
+  });
+});
+
+it("the upgrade removes only the passwords that an earlier release has overwritten in unverified accounts", async () => {
+  const [overwritten, verified, repeated] = [
+    await register(OTHER),
+    await register(HERS),
+    await register(HERS, HERS),
+  ];
+  await verify(verified);
+  await users(iam.db).updateMany(
+    { _id: { $in: [overwritten.userId, verified.userId] } },
+    { $set: { repeatedAt: new Date(Date.now() - HOUR_MS), registrationId: newId() } },
+  );
+  await removeOverwrittenPasswords(iam.db, iam.broker.logger);
+  for (const account of [overwritten, repeated]) await verify(account);
+  expect([
+    await opens(overwritten, OTHER),
+    await opens(verified, HERS),
+    await opens(repeated, HERS),
+  ]).toEqual([false, true, true]);
+  expect(await findInvitations(overwritten)).toHaveLength(1);
+});
