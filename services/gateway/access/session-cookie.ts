@@ -8,7 +8,12 @@ import { parseCookie, stringifySetCookie } from "cookie";
 import { UnauthenticatedError } from "#backbone/basics";
 import { API_PREFIX, type Route } from "../routes.ts";
 
-const COOKIE_NAME = "residents_session";
+const PORTAL_COOKIE = "residents_session";
+/** The cookie for each value of the header. The console has its own, so that an operator can use two accounts at once. */
+const COOKIE_NAMES: ReadonlyMap<unknown, string> = new Map([
+  ["cookie", PORTAL_COOKIE],
+  ["console-cookie", "residents_console_session"],
+]);
 /**
  * A cookie without a secret, which tells the portal's scripts that the browser has a session. They can delete it, so a
  * logout also holds without a connection.
@@ -17,16 +22,17 @@ const FLAG_COOKIE_NAME = "residents_logged_in";
 /** 400 days, the longest cookie lifetime that browsers permit. The session itself ends earlier. */
 const COOKIE_MAX_AGE_S = 400 * 86_400;
 
-const wantsCookie = ({ headers }: IncomingMessage): boolean =>
-  headers["refresh-token-in"] === "cookie";
+const findCookieName = ({ headers }: IncomingMessage): string | undefined =>
+  COOKIE_NAMES.get(headers["refresh-token-in"]);
 
 /**
  * Adds the cookie's refresh token to the parameters of a request that renews a session, if the client uses the cookie.
  * @throws UnauthenticatedError if the client asks for the cookie to be used, but has none
  */
 export function addTokenFromCookie<T>(req: IncomingMessage, route: Route, params: T): T {
-  if (route.def.rest?.session !== "renews" || !wantsCookie(req)) return params;
-  const refreshToken = parseCookie(req.headers.cookie ?? "")[COOKIE_NAME];
+  const name = findCookieName(req);
+  if (route.def.rest?.session !== "renews" || !name) return params;
+  const refreshToken = parseCookie(req.headers.cookie ?? "")[name];
   if (!refreshToken) throw new UnauthenticatedError("This browser has no session.");
   return { ...params, refreshToken };
 }
@@ -43,7 +49,8 @@ export function moveTokenToCookie(
   result: unknown,
 ): unknown {
   const session = route.def.rest?.session;
-  if (!session || !wantsCookie(req)) return result;
+  const name = findCookieName(req);
+  if (!session || !name) return result;
   const endsSession = session === "ends";
   const attributes = {
     maxAge: endsSession ? 0 : COOKIE_MAX_AGE_S,
@@ -51,23 +58,25 @@ export function moveTokenToCookie(
     // proxy, the gateway can't see whether the browser uses HTTPS.
     secure: !req.headers.origin?.startsWith("http:"),
   };
-  res.setHeader("Set-Cookie", [
-    stringifySetCookie({
-      ...attributes,
-      name: COOKIE_NAME,
-      value: endsSession ? "" : (result as { refreshToken: string }).refreshToken,
-      path: `${API_PREFIX}/auth/refresh`,
-      httpOnly: true,
-      sameSite: "strict",
-    }),
-    // The flag is `Lax`, so that the portal also sees it when a link in an e-mail opens the page.
-    stringifySetCookie({
-      ...attributes,
-      name: FLAG_COOKIE_NAME,
-      value: endsSession ? "" : "1",
-      path: "/app",
-      sameSite: "lax",
-    }),
-  ]);
+  const tokenCookie = stringifySetCookie({
+    ...attributes,
+    name,
+    value: endsSession ? "" : (result as { refreshToken: string }).refreshToken,
+    path: `${API_PREFIX}/auth/refresh`,
+    httpOnly: true,
+    sameSite: "strict",
+  });
+  // The flag is `Lax`, so that the portal also sees it when a link in an e-mail opens the page.
+  const flagCookie = stringifySetCookie({
+    ...attributes,
+    name: FLAG_COOKIE_NAME,
+    value: endsSession ? "" : "1",
+    path: "/app",
+    sameSite: "lax",
+  });
+  res.setHeader(
+    "Set-Cookie",
+    name === PORTAL_COOKIE ? [tokenCookie, flagCookie] : tokenCookie,
+  );
   return endsSession ? result : { ...(result as object), refreshToken: "" };
 }

@@ -6,28 +6,26 @@ import { session } from "./session.js";
 
 export { ApiError, toQueryString };
 
-export const isLoggedIn = () => session.tokens !== undefined;
+export const isLoggedIn = () => session.role !== null;
 /**
  * Returns false for observers, who have read-only access. It is used to hide buttons, and the API rejects their changes
  * anyway.
  */
-export const mayChange = () => session.tokens?.isObserver !== true;
+export const mayChange = () => session.role !== "observer";
 
 /**
- * Logs in and stores the tokens. Only administrators and observers are accepted.
+ * Logs in. Only administrators and observers are accepted.
  * @param {string} email
  * @param {string} password
+ * @param {string} [code] the second factor, if the account has one
  */
-export async function logIn(email, password) {
-  const tokens = await send("POST", "/auth/login", { email, password });
-  session.tokens = tokens;
-  const currentUser = await api("GET", "/users/me");
+export async function logIn(email, password, code) {
+  const credentials = { email, password, device: "Console", ...(code && { code }) };
+  session.accessToken = (await send("POST", "/auth/login", credentials)).accessToken;
+  const currentUser = await send("GET", "/users/me");
   const roles = currentUser.roles.map((/** @type {{ role: string }} */ { role }) => role);
-  if (roles.includes("admin")) return;
-  if (roles.includes("observer")) {
-    session.tokens = { ...tokens, isObserver: true };
-    return;
-  }
+  session.role = ["admin", "observer"].find((role) => roles.includes(role)) ?? null;
+  if (isLoggedIn()) return;
   await logOut();
   throw new Error("This account is neither an administrator nor an observer.");
 }
@@ -35,8 +33,8 @@ export async function logIn(email, password) {
 export async function logOut() {
   // `api` renews an expired access token. Without that, the logout would fail and the session would continue on the
   // server.
-  if (session.tokens) await api("POST", "/auth/logout", {}).catch(() => {});
-  session.tokens = undefined;
+  await api("POST", "/auth/logout", {}).catch(() => {});
+  session.end();
 }
 
 /**
@@ -64,12 +62,13 @@ export const openStream = (path, signal) =>
  * @param {() => Promise<T>} sendRequest
  */
 async function retryAfterTokenRenewal(sendRequest) {
+  if (isLoggedIn() && !session.accessToken) await renewTokens(undefined);
+  const { accessToken } = session;
   try {
     return await sendRequest();
   } catch (error) {
-    const { tokens } = session;
-    if (!(error instanceof ApiError && error.status === 401 && tokens)) throw error;
-    await renewTokens(tokens.refreshToken);
+    if (!(error instanceof ApiError && error.status === 401 && isLoggedIn())) throw error;
+    await renewTokens(accessToken);
     return sendRequest();
   }
 }
@@ -90,20 +89,18 @@ const createIdempotencyKey = () =>
   ).join("-");
 
 /**
- * Renews the tokens, unless another request or tab has already done so.
- * @param {string} usedRefreshToken the refresh token that was stored when the request failed
+ * Renews the tokens, unless another request has already done so.
+ * @param {string | undefined} usedToken the access token that the caller has found to be missing or invalid
  */
-const renewTokens = (usedRefreshToken) =>
+const renewTokens = (usedToken) =>
   session.alone(async () => {
-    if (session.tokens?.refreshToken !== usedRefreshToken) return;
+    if (session.accessToken !== usedToken) return;
     try {
-      const newTokens = await send("POST", "/auth/refresh", {
-        refreshToken: usedRefreshToken,
-      });
-      session.tokens = { ...session.tokens, ...newTokens };
+      const tokens = await send("POST", "/auth/refresh", { refreshToken: "" });
+      session.accessToken = tokens.accessToken;
     } catch (error) {
       // The user is logged out only if the server has rejected the refresh token, not if the server is unavailable.
-      if (error instanceof ApiError && error.status === 401) session.tokens = undefined;
+      if (error instanceof ApiError && error.status === 401) session.end();
       throw error;
     }
   });
@@ -131,9 +128,10 @@ async function send(method, path, body, headers = {}) {
  */
 async function request(path, options) {
   const isPublic = path.startsWith("/auth/login") || path.startsWith("/auth/refresh");
-  const { tokens } = session;
+  const { accessToken } = session;
   const headers = new Headers(options.headers);
-  if (tokens && !isPublic) headers.set("authorization", `Bearer ${tokens.accessToken}`);
+  if (accessToken && !isPublic) headers.set("authorization", `Bearer ${accessToken}`);
+  if (path.startsWith("/auth/")) headers.set("refresh-token-in", "console-cookie");
   const response = await connection.fetch(`/api/v1${path}`, { ...options, headers });
   if (!response.ok)
     throw new ApiError(response.status, (await readJsonBody(response)) ?? {});

@@ -21,12 +21,14 @@ const renderLoginForm = () => {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const data = new FormData(/** @type {HTMLFormElement} */ (event.target));
-    logIn(String(data.get("email")), String(data.get("password"))).then(visit, fail);
+    const read = (/** @type {string} */ name) => String(data.get(name));
+    logIn(read("email"), read("password"), read("code").trim()).then(visit, fail);
   };
   return html`<form class="login" @submit=${submit}>
     <h1>Operations</h1>
     <label>E-mail <input name="email" type="email" required autocomplete="username"></label>
     <label>Password <input name="password" type="password" required autocomplete="current-password"></label>
+    <label>Code, if you use an authenticator app <input name="code" autocomplete="one-time-code"></label>
     <button>Log in</button>
     <p class="hint">For administrators and observers. You stay logged in on this browser until you log out.</p>
     <a href="/app/">To the portal</a>

@@ -29,8 +29,8 @@ const [observer, admin, resident] = ["observer", "admin", "resident"].map((role)
 );
 
 export async function logInToDemo() {
-  // The browser may still hold tokens from an earlier demo on this address. This request fails and clears them if they
-  // are invalid.
+  // The browser may still hold a login from an earlier demo on this address. This request fails and clears it if it
+  // is invalid.
   if (isLoggedIn()) await api("GET", "/users/me").catch(() => {});
   if (observer && !isLoggedIn()) await logIn(observer.email, observer.password);
 }

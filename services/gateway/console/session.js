@@ -1,13 +1,11 @@
 /**
- * Stores the login's tokens in `localStorage`, so that all tabs share them until logout. The page's content security
- * policy blocks scripts from other sites, which could otherwise read the tokens.
+ * The console's login. The refresh token is in a cookie that scripts can't read, and the access token is kept in memory.
+ * `localStorage` holds only the role, so that all tabs know of a login until the logout.
  */
 
-/**
- * The tokens of a login. `isObserver` is true if the user has read-only access.
- * @typedef {{ accessToken: string, refreshToken: string, isObserver?: boolean }} Tokens
- */
-const STORAGE_KEY = "residents.console.session";
+const STORAGE_KEY = "residents.console.role";
+// Earlier releases stored the tokens under this key, where any script of the site could read them.
+localStorage.removeItem("residents.console.session");
 
 /**
  * The end of this tab's queue of tasks. It is the fallback if the browser offers no Web Locks, as on plain HTTP outside
@@ -16,13 +14,19 @@ const STORAGE_KEY = "residents.console.session";
 let lastTask = Promise.resolve();
 
 export const session = {
-  /** @returns {Tokens | undefined} */
-  get tokens() {
-    return JSON.parse(localStorage.getItem(STORAGE_KEY) ?? "null") ?? undefined;
+  /** @type {string | undefined} */
+  accessToken: undefined,
+  /** The role of the user, `admin` or `observer`. It is null if nobody is logged in. */
+  get role() {
+    return localStorage.getItem(STORAGE_KEY);
   },
-  set tokens(tokens) {
-    if (tokens) localStorage.setItem(STORAGE_KEY, JSON.stringify(tokens));
+  set role(role) {
+    if (role) localStorage.setItem(STORAGE_KEY, role);
     else localStorage.removeItem(STORAGE_KEY);
+  },
+  end() {
+    session.accessToken = undefined;
+    session.role = null;
   },
   /**
    * Runs `work` under a lock that all tabs share. Renewing the tokens needs it, because a refresh token can be used
@@ -36,10 +40,14 @@ export const session = {
     return task;
   },
   /**
-   * Registers a listener that is called when another tab changes the tokens, for example by logging in or out.
+   * Registers a listener that is called when another tab logs in or out.
    * @param {() => void} listener
    */
   onChange(listener) {
-    addEventListener("storage", ({ key }) => key === STORAGE_KEY && listener());
+    addEventListener("storage", ({ key }) => {
+      if (key !== STORAGE_KEY) return;
+      session.accessToken = undefined;
+      listener();
+    });
   },
 };

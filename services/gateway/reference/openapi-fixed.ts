@@ -42,8 +42,8 @@ export const HEADER_PARAMETERS: JsonObject = {
     in: "header",
     required: false,
     description:
-      "With the value `cookie`, the refresh token is kept in a cookie that scripts can't read, and the field `refreshToken` is empty. Only pages that this server serves can use it.",
-    schema: { type: "string", enum: ["cookie"] },
+      "With the value `cookie`, the refresh token is kept in a cookie that scripts can't read, and the field `refreshToken` is empty. Only pages that this server serves can use it. The console sends `console-cookie`, and gets a cookie of its own.",
+    schema: { type: "string", enum: ["cookie", "console-cookie"] },
   },
   IdempotencyKey: {
     name: "Idempotency-Key",

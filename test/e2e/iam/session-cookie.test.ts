@@ -60,6 +60,23 @@ describe("refresh token cookie", () => {
     expect(late.status).toBe(401);
   });
 
+  it("the console has a cookie of its own, which does not renew the portal's session", async () => {
+    const inConsole = { "refresh-token-in": "console-cookie" };
+    const login = await post("/auth/login", ADMIN, inConsole);
+    expect(login.headers.getSetCookie()).toEqual([
+      expect.stringMatching(/^residents_console_session=.*HttpOnly/),
+    ]);
+    const refresh = async (headers) =>
+      (
+        await post(
+          "/auth/refresh",
+          { refreshToken: "" },
+          { ...headers, cookie: getCookie(login) },
+        )
+      ).status;
+    expect([await refresh(IN_COOKIE), await refresh(inConsole)]).toEqual([401, 200]);
+  });
+
   it("the cookie works only together with the `refresh-token-in` header, so a script can't exchange it for a readable token", async () => {
     const cookie = getCookie(await post("/auth/login", ADMIN, IN_COOKIE));
     expect((await post("/auth/refresh", { refreshToken: "" }, { cookie })).status).toBe(

@@ -2,6 +2,7 @@
 
 import { mock } from "node:test";
 import { expect, it } from "@jest/globals";
+import { generate } from "otplib";
 import { newId } from "#backbone/basics";
 import { FAILED_JOBS } from "#backbone/operations";
 import { listUnpublishedIds } from "#harness/outbox";
@@ -81,6 +82,31 @@ describeInChromium("the operators' console", () => {
     expect(await page.getByRole("alert").count()).toBe(1);
     hung.mock.restore();
     await part("Flow").getByRole("alert").waitFor({ state: "detached" });
+    expect(faults).toEqual([]);
+  });
+
+  it("an administrator logs in with a second factor, and the login survives a reload without a token that scripts can read", async () => {
+    const ida = await rest.newPerson(admin, "Ida");
+    const path = "/users/me/second-factor";
+    const { secret } = (await rest.as(ida).post(path, { currentPassword: ida.password }))
+      .body;
+    const { body } = await rest
+      .as(ida)
+      .post(`${path}/confirm`, { code: await generate({ secret }) });
+    await rest.ok(200, rest.as(admin).post(`/users/${ida.id}/roles`, { role: "admin" }));
+    const page = await logIn(ida.email, ida.password);
+    await page.getByRole("alert").getByText("authenticator app").waitFor();
+    await page.getByLabel("Code").fill(body.recoveryCodes[0]);
+    await page.keyboard.press("Enter");
+    await page.getByRole("link", { name: "tickets.q" }).waitFor();
+    await page.reload();
+    await page.getByRole("link", { name: "tickets.q" }).waitFor();
+    expect(
+      await page.evaluate("[document.cookie, ...Object.values(localStorage)]"),
+    ).toEqual(["", "admin"]);
+    await page.getByRole("button", { name: "Log out" }).click();
+    await page.getByRole("button", { name: "Log in" }).waitFor();
+    expect(await page.context().cookies()).toEqual([]);
     expect(faults).toEqual([]);
   });
 
