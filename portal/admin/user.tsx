@@ -26,6 +26,7 @@ export default function UserView({ id }: { id: string }): VNode {
   const actions = userQuery.data && !isOwnAccount && (
     <>
       <GrantRole id={id} />
+      <LogOutUser user={userQuery.data} />
       <ResetSecondFactor user={userQuery.data} />
       <RemoveEverywhere user={userQuery.data} />
     </>
@@ -129,6 +130,17 @@ function RoleFields(): VNode {
     </>
   );
 }
+
+const LogOutUser = ({ user: { id, displayName: name } }: { user: User }): VNode => (
+  <DialogButton
+    title={t.logOut}
+    kind="danger"
+    onSubmit={() => api.post("/users/{id}/logout-all", { path: { id } })}
+    onDone={() => showToast(t.loggedOut({ name }))}
+  >
+    <p>{t.logOutHelp({ name })}</p>
+  </DialogButton>
+);
 
 const ResetSecondFactor = ({
   user: { id, displayName: name },

@@ -9,6 +9,7 @@ import { PrivacyHint } from "../ui/firm.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { Loading } from "../ui/loaded.tsx";
 import { ErrorAlert } from "../ui/problem.tsx";
+import { describeDevice } from "./device.ts";
 import {
   EntrancePage,
   getBrowserSettings,
@@ -64,7 +65,11 @@ function AcceptForm(props: { token: string; invitation: Invitation }): VNode {
       (await api.post("/auth/accept-invitation", { body: { token, ...account } }));
     setSavedAcceptance(acceptance);
     if (hasAccount) return;
-    beginSession(await api.post("/auth/login", { body: { email, password } }));
+    beginSession(
+      await api.post("/auth/login", {
+        body: { email, password, device: describeDevice() },
+      }),
+    );
     if (acceptance.status !== "upcoming")
       await waitForBuildingAccess(acceptance.buildingId);
     route("/app/", true);

@@ -11,17 +11,26 @@ import { Field } from "../ui/fields.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { Card } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
+import { describeDevice } from "./device.ts";
 import { EmailField, EntrancePage } from "./parts.tsx";
 import { canUsePasskeys } from "./passkeys.ts";
 import { loadPendingCode } from "./pending-code.ts";
 import { demoRoles, explain, t } from "./words.ts";
 
-export default function Login(): VNode {
+interface Props {
+  /** Says why the view that shows this form needs a login. */
+  reason?: string;
+  /** If set, it is called after the login, and the user stays in the view. */
+  onDone?: () => void;
+}
+
+export default function Login({ reason, onDone }: Props): VNode {
   const { path, route } = useLocation();
   const [needsCode, setNeedsCode] = useState(false);
 
   function onLogin(tokens: Tokens): void {
-    if (loadPendingCode()) route("/app/join", true);
+    if (onDone) onDone();
+    else if (loadPendingCode()) route("/app/join", true);
     else if (path === "/app/login") route("/app/", true);
     beginSession(tokens);
   }
@@ -31,6 +40,7 @@ export default function Login(): VNode {
       email: values.text("email"),
       password: values.rawText("password"),
       code: values.optional("code"),
+      device: describeDevice(),
     };
     try {
       onLogin(await api.post("/auth/login", { body }));
@@ -68,6 +78,7 @@ export default function Login(): VNode {
           )
         }
       >
+        {reason && <p role="status">{reason}</p>}
         <EmailField />
         <Field
           name="password"
@@ -99,7 +110,9 @@ async function logInWithPasskey(): Promise<Tokens> {
   const credential = await startAuthentication({ optionsJSON: options as never }).catch(
     () => Promise.reject(new InputError(t.noPasskey)),
   );
-  return api.post("/auth/passkey/login", { body: { credential: credential as never } });
+  return api.post("/auth/passkey/login", {
+    body: { credential: credential as never, device: describeDevice() },
+  });
 }
 
 function DemoLogins({ onLogin }: { onLogin: (tokens: Tokens) => void }): VNode | null {

@@ -1,8 +1,11 @@
 import type { ComponentChildren, VNode } from "preact";
+import { useState } from "preact/hooks";
 import { LANGUAGES, language, locale } from "../language/language.ts";
 import { setLocale } from "../language/texts.ts";
 import { Field } from "../ui/fields.tsx";
+import { SITE_NAME } from "../ui/firm.tsx";
 import { Card, Page } from "../ui/page.tsx";
+import { isObviousPassword } from "./obvious-password.ts";
 import { t } from "./words.ts";
 
 /** Reads a token or code from the URL's fragment. Links carry them there so that they don't appear in server logs. */
@@ -61,17 +64,28 @@ export const EmailField = (): VNode => (
   <Field name="email" label={t.email} type="email" autocomplete="username" />
 );
 
-export const NewPasswordField = (): VNode => (
-  <Field
-    name="password"
-    label={t.newPassword}
-    help={t.passwordHelp}
-    type="password"
-    autocomplete="new-password"
-    minLength={12}
-    maxLength={128}
-  />
-);
+export function NewPasswordField(): VNode {
+  const [isObvious, setObvious] = useState(false);
+  return (
+    <>
+      <Field
+        name="password"
+        label={t.newPassword}
+        help={t.passwordHelp}
+        type="password"
+        autocomplete="new-password"
+        minLength={12}
+        maxLength={128}
+        onInput={({ currentTarget: { value } }) =>
+          setObvious(value.length >= 12 && isObviousPassword(value, SITE_NAME))
+        }
+      />
+      <div aria-live="polite">
+        {isObvious && <p class="alert alert-warning">{t.obviousPassword}</p>}
+      </div>
+    </>
+  );
+}
 
 export const NameField = ({ initial }: { initial?: string | undefined }): VNode => (
   <Field name="displayName" label={t.name} initial={initial} autocomplete="name" />

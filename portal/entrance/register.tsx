@@ -7,20 +7,18 @@ import {
   EmailField,
   EntrancePage,
   getBrowserSettings,
-  NameField,
-  NewPasswordField,
   SuccessMessage,
 } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
+/** Asks only for the address. Whoever reads the e-mail chooses the name and the password. */
 export default function Register(): VNode {
   const [sentTo, setSentTo] = useState("");
-  async function register({ text, rawText }: FormValues): Promise<void> {
-    const person = { email: text("email"), displayName: text("displayName") };
+  async function register({ text }: FormValues): Promise<void> {
     await api.post("/auth/register", {
-      body: { ...person, password: rawText("password"), ...getBrowserSettings() },
+      body: { email: text("email"), ...getBrowserSettings() },
     });
-    setSentTo(person.email);
+    setSentTo(text("email"));
   }
   return (
     <EntrancePage
@@ -31,9 +29,7 @@ export default function Register(): VNode {
         <SuccessMessage text={t.openMail({ to: sentTo })} />
       ) : (
         <Form draft="register" submit={t.register} onSubmit={register} explain={explain}>
-          <NameField />
           <EmailField />
-          <NewPasswordField />
           <PrivacyHint />
         </Form>
       )}

@@ -32,6 +32,7 @@ export default function Notifications(): VNode {
 
 function ThisDevice(): VNode | null {
   const key = useApi("/push-subscriptions/key").data?.publicKey;
+  const { me } = usePerson();
   const subscriptions = useAllPages(
     "/push-subscriptions",
     {},
@@ -46,7 +47,7 @@ function ThisDevice(): VNode | null {
     ({ endpoint }) => endpoint === browserSubscription?.endpoint,
   );
   const start = async (): Promise<void> => {
-    if (!(await startPush(key))) throw new InputError(t.pushRefused);
+    if (!(await startPush(key, me.id))) throw new InputError(t.pushRefused);
   };
   return (
     <Card title={t.thisDevice}>

@@ -2,15 +2,16 @@ import { startRegistration } from "@simplewebauthn/browser";
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { useAllPages } from "../api/hooks.ts";
+import { canUsePasskeys } from "../entrance/passkeys.ts";
 import { formatDay } from "../language/format.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
-import { Card, Row, Rows } from "../ui/page.tsx";
+import { Card } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
-import { common } from "../ui/words.ts";
 import { ReauthenticationFields, readCredentials } from "./reauthentication.tsx";
+import { RemovableList } from "./removable-list.tsx";
 import { explain, t } from "./words.ts";
 
 async function addPasskey(values: FormValues): Promise<void> {
@@ -31,33 +32,22 @@ export function Passkeys(): VNode {
       <p>{t.passkeysAbout}</p>
       <WhenLoaded query={useAllPages("/users/me/passkeys")}>
         {(passkeys) => (
-          <Rows>
-            {passkeys.map(({ id, name, createdAt }) => (
-              <Row
-                key={id}
-                title={name}
-                aside={
-                  <DialogButton
-                    title={common.remove}
-                    kind="danger"
-                    onSubmit={() =>
-                      api.delete("/users/me/passkeys/{id}", { path: { id } })
-                    }
-                  >
-                    <p>{name}</p>
-                  </DialogButton>
-                }
-              >
-                {formatDay(createdAt)}
-              </Row>
-            ))}
-          </Rows>
+          <RemovableList
+            items={passkeys.map(({ id, name, createdAt }) => ({
+              id,
+              title: name,
+              details: formatDay(createdAt),
+              remove: () => api.delete("/users/me/passkeys/{id}", { path: { id } }),
+            }))}
+          />
         )}
       </WhenLoaded>
-      <DialogButton title={t.addPasskey} onSubmit={addPasskey} explain={explain}>
-        <Field name="name" label={t.deviceName} />
-        <ReauthenticationFields />
-      </DialogButton>
+      {canUsePasskeys() && (
+        <DialogButton title={t.addPasskey} onSubmit={addPasskey} explain={explain}>
+          <Field name="name" label={t.deviceName} />
+          <ReauthenticationFields />
+        </DialogButton>
+      )}
     </Card>
   );
 }

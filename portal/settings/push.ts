@@ -1,6 +1,12 @@
 /** Turns push notifications on and off for this browser. */
 import { api } from "../api/api.ts";
 
+/**
+ * The `localStorage` key for the id of the user who has turned push on in this browser. The server ends a user's
+ * subscriptions, for example after a new password, and the id tells whose subscription to renew at the next login.
+ */
+const OWNER_KEY = "residents.push";
+
 export const canPush = (): boolean =>
   "serviceWorker" in navigator && "PushManager" in window;
 
@@ -21,7 +27,10 @@ function hasKey({ options }: PushSubscription, key: string): boolean {
 }
 
 /** Subscribes this browser to push notifications. Returns false if the user or the browser denies it. */
-export async function startPush(applicationServerKey: string): Promise<boolean> {
+export async function startPush(
+  applicationServerKey: string,
+  userId: string,
+): Promise<boolean> {
   if (
     Notification.permission !== "granted" &&
     (await Notification.requestPermission()) !== "granted"
@@ -36,10 +45,12 @@ export async function startPush(applicationServerKey: string): Promise<boolean> 
     .catch(() => undefined);
   if (!newSubscription) return false;
   await api.post("/push-subscriptions", { body: newSubscription.toJSON() as object });
+  localStorage.setItem(OWNER_KEY, userId);
   return true;
 }
 
 export async function stopPush(): Promise<void> {
+  localStorage.removeItem(OWNER_KEY);
   const subscription = await getSubscription();
   if (!subscription) return;
   await subscription.unsubscribe();
@@ -51,17 +62,35 @@ export async function stopPush(): Promise<void> {
     await api.delete("/push-subscriptions/{id}", { path: { id: storedSubscription.id } });
 }
 
+/** Runs `logOut`, which turns push off, and lets the user's next login turn it on again. */
+export function keepingPush(logOut: () => void): void {
+  const ownerId = localStorage.getItem(OWNER_KEY);
+  logOut();
+  if (ownerId) localStorage.setItem(OWNER_KEY, ownerId);
+}
+
 /**
- * Subscribes again if the server's key has changed, because a subscription works only with the key for which it was
- * created. Returns false if that fails, so that the user has to turn push notifications on again.
+ * Registers this browser again if the user has turned push on in it, because the server may have ended the subscription
+ * or changed its key. Returns false if push is off although it was on, so that the user has to turn it on again.
  */
-export async function renewPush(): Promise<boolean> {
+export async function renewPush(userId: string): Promise<boolean> {
+  const ownerId = localStorage.getItem(OWNER_KEY);
   const subscription = await getSubscription();
-  if (!subscription) return true;
+  if (ownerId === null ? !subscription : ownerId !== userId) return true;
   const { publicKey } = await api.get("/push-subscriptions/key");
-  if (!publicKey || hasKey(subscription, publicKey)) return true;
-  const { items } = await api.get("/push-subscriptions");
-  // The subscription isn't among this user's, so another user has turned push on in this browser. Leave it alone.
-  if (!items.some(({ endpoint }) => endpoint === subscription.endpoint)) return true;
-  return startPush(publicKey).catch(() => false);
+  if (!publicKey) return true;
+  const isOwn =
+    ownerId === userId ||
+    (await api.get("/push-subscriptions")).items.some(
+      ({ endpoint }) => endpoint === subscription?.endpoint,
+    );
+  if (
+    isOwn &&
+    Notification.permission === "granted" &&
+    (await startPush(publicKey, userId))
+  )
+    return true;
+  // The empty id belongs to nobody, so the user is told only once.
+  localStorage.setItem(OWNER_KEY, "");
+  return false;
 }

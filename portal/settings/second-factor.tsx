@@ -58,6 +58,7 @@ export function SecondFactor(): VNode {
       {codes.length > 0 && (
         <div class="alert alert-warning" role="status">
           <p>{t.keepCodes}</p>
+          <p>{t.checkSessions}</p>
           <div class="prose font-monospace user-select-all">{codes.join("\n")}</div>
         </div>
       )}

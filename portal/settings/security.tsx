@@ -2,7 +2,6 @@ import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { endSession } from "../api/session.ts";
 import { NewPasswordField } from "../entrance/parts.tsx";
-import { canUsePasskeys } from "../entrance/passkeys.ts";
 import { clearBrowser } from "../shell/log-out.ts";
 import { usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
@@ -12,12 +11,14 @@ import { Card } from "../ui/page.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { SettingsPage } from "./frame.tsx";
 import { Passkeys } from "./passkeys.tsx";
+import { keepingPush } from "./push.ts";
 import {
   CurrentPassword,
   ReauthenticationFields,
   readCredentials,
 } from "./reauthentication.tsx";
 import { SecondFactor } from "./second-factor.tsx";
+import { WaysIn } from "./ways-in.tsx";
 import { explain, t } from "./words.ts";
 
 async function changePassword({ rawText }: FormValues): Promise<void> {
@@ -39,7 +40,7 @@ async function changeEmail(values: FormValues): Promise<void> {
 
 async function logOutEverywhere(): Promise<void> {
   await api.post("/auth/logout-all");
-  clearBrowser();
+  keepingPush(clearBrowser);
 }
 
 export default function Security(): VNode {
@@ -65,7 +66,8 @@ export default function Security(): VNode {
         </div>
       </Card>
       <SecondFactor />
-      {canUsePasskeys() && <Passkeys />}
+      <Passkeys />
+      <WaysIn />
     </SettingsPage>
   );
 }

@@ -56,7 +56,7 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
   useState(() => setDraftOwner(me.id));
   useLayoutEffect(() => setLocale(me.locale), [me.locale]);
   useEffect(() => {
-    renewPush().then(
+    renewPush(me.id).then(
       (isPushWorking) => isPushWorking || showToast(t.pushEnded),
       // A failure, such as a lost connection, is ignored. The next visit tries again.
       () => {},

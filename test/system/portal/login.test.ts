@@ -15,21 +15,24 @@ describeInChromium("registration and login", () => {
     await page.getByRole("heading", { name: "Join your building" }).waitFor();
     await look(page, "join");
     await page.getByRole("button", { name: "Create an account" }).click();
-    await page.getByLabel("Your name").fill("Zoe");
     await page.getByLabel("E-mail").fill(email);
-    await page.getByLabel("New password").fill("password1234");
-    await page.keyboard.press("Enter");
-    await page.getByRole("alert").getByText("too easy to guess").waitFor();
     await look(page, "register");
-    await page.getByLabel("New password").fill(password);
     await page.keyboard.press("Enter");
     await page.getByText(`sent to ${email}`).waitFor();
 
     await page.goto(
       `${rest.url}/verify-email#token=${await rest.mailedToken(admin, email)}`,
     );
-    await page.getByRole("button", { name: "Confirm" }).waitFor();
-    expect((await rest.post("/auth/login", { email, password })).status).toBe(403);
+    await page.getByLabel("Your name").fill("Zoe");
+    expect(await page.getByLabel("E-mail").inputValue()).toBe(email);
+    await page.getByLabel("New password").fill("password1234");
+    await page.keyboard.press("Enter");
+    await page.getByRole("alert").getByText("too easy to guess").waitFor();
+    await page.getByLabel("New password").fill("Residents2027!");
+    await page.getByText("such as our name").waitFor();
+    await look(page, "verify");
+    await page.getByLabel("New password").fill(password);
+    await page.getByText("such as our name").waitFor({ state: "hidden" });
     await page.getByRole("button", { name: "Confirm" }).click();
     await page.getByRole("link", { name: "Continue" }).click();
     await page.getByLabel("E-mail").fill(email);
@@ -38,6 +41,26 @@ describeInChromium("registration and login", () => {
     await page.getByRole("button", { name: "Log in" }).click();
     await page.getByRole("button", { name: "Join your building" }).click();
     await page.getByRole("banner").getByText("Lime").waitFor();
+  });
+
+  it("a change of address is confirmed only after the login to the account that has asked for it", async () => {
+    const [vera, email] = [await rest.newPerson(admin, "Vera"), "vera@example.org"];
+    await rest.ok(
+      202,
+      rest.as(vera).post("/users/me/email", { email, currentPassword: vera.password }),
+    );
+    await rest.settled();
+    const [{ text }] = (await rest.as(admin).get(`/ops/deliveries?to=${email}`)).body
+      .items;
+    const page = await open(/\/app\/confirm-email\S+/.exec(text)[0]);
+    await page.getByRole("button", { name: "Confirm" }).click();
+    await page.getByText("If you did not ask for it").waitFor();
+    await look(page, "confirm-login");
+    await page.getByLabel("E-mail").fill(vera.email);
+    await page.getByLabel("Password").fill(vera.password);
+    await page.keyboard.press("Enter");
+    await page.getByRole("button", { name: "Confirm" }).click();
+    await page.getByText("sent to your old address").waitFor();
   });
 
   it("a newly joined building appears even if the server's first responses don't include it yet", async () => {

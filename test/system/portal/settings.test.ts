@@ -9,7 +9,7 @@ import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 
 const vapid = webPush.generateVAPIDKeys();
-const { rest, admin, manager, unitId, open, logIn } = await setUpPortal({
+const { rest, admin, manager, buildingId, unitId, open, logIn } = await setUpPortal({
   VAPID_PUBLIC_KEY: vapid.publicKey,
   VAPID_PRIVATE_KEY: vapid.privateKey,
   PUSH_HOSTS: ["127.0.0.1"],
@@ -151,6 +151,100 @@ describeInChromium("documents, search and settings", () => {
     await other.getByLabel("Code").fill(recovery);
     await other.keyboard.press("Enter");
     await other.getByRole("heading", { name: "Settings" }).waitFor();
+  });
+
+  it("Security lists a manager's other sessions, keys, webhooks and calendar feeds, and removes each", async () => {
+    const gil = await rest.newPerson(admin, "Gil");
+    await rest.ok(
+      200,
+      rest.as(admin).post(`/users/${gil.id}/roles`, { role: "manager", buildingId }),
+    );
+    await rest.renew(gil);
+    const [as, buildingIds] = [rest.as(gil), [buildingId]];
+    const url = "https://hooks.example.com/residents/a-long-path-without-any-space-in-it";
+    await rest.ok(
+      201,
+      as.post("/api-keys", { name: "Accounting", buildingIds, scopes: ["tickets:read"] }),
+    );
+    await rest.ok(
+      201,
+      as.post("/webhook-endpoints", {
+        url,
+        buildingIds,
+        eventTypes: ["ticket.assigned"],
+      }),
+    );
+    await rest.ok(201, as.post("/calendar-feeds", {}));
+    const page = await logIn(gil, "/app/settings/security");
+    await page.getByText("Your bookings").waitFor();
+    await look(page, "settings-ways-in");
+    for (const title of ["Accounting", url, "Your bookings", "Another device"]) {
+      const row = page.getByRole("main").getByRole("listitem").filter({ hasText: title });
+      await row.getByRole("button", { name: "Delete" }).click();
+      await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
+      await row.waitFor({ state: "hidden" });
+    }
+    expect((await as.get("/users/me")).status).toBe(401);
+
+    const office = await logIn(admin, `/app/admin/users/${gil.id}`);
+    await press(office, "Log out everywhere");
+    await office
+      .getByRole("dialog")
+      .getByRole("button", { name: "Log out everywhere" })
+      .click();
+    await office.getByText("Gil is logged out.").waitFor();
+    await page.reload();
+    await page.getByRole("button", { name: "Log in" }).waitFor();
+  });
+
+  it("push is turned on again at the login after logging out everywhere, but not for the browser's next user", async () => {
+    const [hana, ivo] = [await newResident("Hana"), await newResident("Ivo")];
+    const keys = { p256dh: webPush.generateVAPIDKeys().publicKey, auth: "A".repeat(22) };
+    const page = await logIn(hana, "/app/settings/notifications", {
+      permissions: ["notifications"],
+    });
+    await page.addInitScript(
+      (json) => {
+        let subscription = null;
+        const unsubscribe = async () => {
+          subscription = null;
+        };
+        const pushManager = {
+          getSubscription: async () => subscription,
+          async subscribe() {
+            subscription = { ...json, options: {}, unsubscribe, toJSON: () => json };
+            return subscription;
+          },
+        };
+        navigator.serviceWorker.getRegistration = async () => ({ pushManager });
+      },
+      { endpoint: `${rest.url}/push/hana`, keys },
+    );
+    await page.reload();
+    await press(page, "Get push messages here");
+    await page.getByRole("button", { name: "Stop push messages here" }).waitFor();
+    async function switchTo(person) {
+      await page.getByRole("link", { name: "Security" }).click();
+      await press(page, "Log out everywhere");
+      await page
+        .getByRole("dialog")
+        .getByRole("button", { name: "Log out everywhere" })
+        .click();
+      await page.getByLabel("E-mail").fill(person.email);
+      await rest.settled();
+      await page.getByLabel("Password").fill(person.password);
+      await page.keyboard.press("Enter");
+      await page.locator("#content h1").waitFor();
+      await rest.renew(person);
+    }
+    const countSubscriptions = async (person) =>
+      (await rest.as(person).get("/push-subscriptions")).body.items.length;
+    await switchTo(ivo);
+    await page.goto(`${rest.url}/app/settings/notifications`);
+    await page.getByRole("button", { name: "Get push messages here" }).waitFor();
+    expect(await countSubscriptions(ivo)).toBe(0);
+    await switchTo(hana);
+    await waitFor(() => countSubscriptions(hana), { message: "Hana's new subscription" });
   });
 
   it("the portal renews a push subscription that was created for a different server key", async () => {
