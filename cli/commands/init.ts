@@ -204,5 +204,7 @@ Next steps${isRestoreDue ? `, after \`${commandLine("restore", `--from "${backup
   3. Check everything, as this user and in this folder:
        ${commandLine("doctor", env.SMTP_URL && `--mail-to ${env.ADMIN_EMAIL}`)}
   4. Log in at ${url.origin}/app/ ${login}.
-  5. Keep a copy of .env, and copy ${backups} to another machine every day.`);
+  5. Keep a copy of .env, and copy ${backups} to another machine every day.
+  6. Set up a second factor under Settings, Security. Then require it of all managers:
+     add SECOND_FACTOR_FOR=managers to .env, and restart the service.`);
 }

@@ -40,6 +40,7 @@ server {
     ssl_certificate "${tls?.certificate ?? `${certbotDir}/fullchain.pem`}";
     ssl_certificate_key "${tls?.key ?? `${certbotDir}/privkey.pem`}";
     ssl_protocols TLSv1.2 TLSv1.3;
+    ssl_ciphers ECDHE+AESGCM:ECDHE+CHACHA20;
     client_max_body_size ${PROXY_LIMIT_MIB}m;
     # Links to files and calendars contain their secret.
     access_log off;

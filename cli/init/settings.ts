@@ -21,7 +21,7 @@ export async function createSettings(
     PUBLIC_URL: new URL(url).origin,
     PORT: options.port ?? String(await findFreePort(3_000)),
     TRUST_PROXY: "true",
-    HSTS_SECONDS: String(180 * 86_400),
+    HSTS_SECONDS: String(365 * 86_400),
     ...(options.mongo && { MONGO_URL: options.mongo }),
     ...(options.amqp && { AMQP_URL: options.amqp }),
     ...(smtp !== "none" && {
