@@ -316,6 +316,18 @@ const DIFFERENCES: readonly Difference[] = [
     ],
     reason: TICKET_NOTIFICATIONS,
   },
+  ...["e2e/wrong-rules", "e2e/platform/cross-service-rules"].map(
+    (file): Difference => ({
+      since: "1.8.0",
+      file,
+      tests: [
+        "that nobody has verified belongs to who registers last, and only the latest e-mail verifies it",
+        "if an unverified address is registered again, the new registration replaces the old one and its verification link",
+      ],
+      reason:
+        "corrects: it expects the later of two passwords to be kept, although it may be a stranger's.",
+    }),
+  ),
   ...["e2e/attachments", "e2e/tickets/attachments"].map(
     (file): Difference => ({
       since: "1.8.0",

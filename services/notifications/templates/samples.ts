@@ -36,6 +36,7 @@ export const SAMPLES: TemplateVariables = {
   account_changed: {
     change: "password_reset",
     isPushOff: true,
+    formerEmail: "",
     link: "https://app.example.com/settings/security",
     remaining: "some",
     passkeys: "Phone",

@@ -262,24 +262,23 @@ describe("registration", () => {
     ).toBe(401);
   });
 
-  it("if an unverified address is registered again, the new registration replaces the old one and its verification link", async () => {
+  it("if an unverified address is registered again with another password, neither password works, and an e-mail asks for one", async () => {
     const email = "contested@example.com";
     await rest.ok(201, register(email, "Early"));
-    const early = await rest.mailedToken(admin, email);
+    const token = await rest.mailedToken(admin, email);
     await rest.ok(201, register(email, "Late"));
-    const late = await rest.whenSettled(async () => {
-      const token = await rest.mailedToken(admin, email);
-      return token === early ? undefined : token;
-    }, "the second e-mail");
-    expect(await rest.post("/auth/verify-email", { token: early })).toMatchObject({
-      status: 422,
-      body: { code: "VERIFICATION_TOKEN_INVALID" },
-    });
-    await rest.ok(200, rest.post("/auth/verify-email", { token: late }));
-    expect(
-      (await rest.post("/auth/login", { email, password: "a long password of Early" }))
-        .status,
-    ).toBe(401);
-    await rest.login(email, "a long password of Late");
+    await rest.settled();
+    await rest.ok(200, rest.post("/auth/verify-email", { token }));
+    for (const name of ["Early", "Late"])
+      await rest.ok(
+        401,
+        rest.post("/auth/login", { email, password: `a long password of ${name}` }),
+      );
+    await rest.settled();
+    expect((await mailsTo(email)).map(({ subject }) => subject)).toEqual([
+      "Choose your password",
+      "Verify your e-mail address",
+      "Verify your e-mail address",
+    ]);
   });
 });

@@ -62,6 +62,7 @@ describe("notification templates", () => {
         "role",
         "from",
         "change",
+        "remaining",
         "code",
         "accountId",
       ];
