@@ -14,7 +14,7 @@ import { withTestServers } from "../../scripts/testing/servers.ts";
 import { assembleCheckout } from "./checkout.ts";
 import { findDifference } from "./differences.ts";
 
-const TEST_FILES = "test/{e2e,integration/{library,backbone,dead-letters}}/*.test.ts";
+const TEST_FILES = "test/{e2e,integration/{library,backbone,dead-letters}}/**/*.test.ts";
 
 interface Report {
   numPassedTests: number;
