@@ -9,7 +9,8 @@ import { MalformedUploadError } from "#backbone/basics";
 import type { FileInfo } from "#shared/domain/implement";
 import { FileLinkError } from "./errors.ts";
 import { createFileToken, loadFileSecret, readFileToken } from "./links.ts";
-import { type Box, resizePicture } from "./pictures.ts";
+import type { Box } from "./pictures.ts";
+import { resizeInProcess } from "./resize-in-process.ts";
 import { readAll } from "./stream.ts";
 
 /** A stored picture. Its `_id` is the id of the person or room that it shows. */
@@ -31,7 +32,7 @@ export async function readPicture(
   box: Box,
 ): Promise<Omit<PictureDoc, "_id">> {
   if (!upload) throw new MalformedUploadError();
-  const picture = await resizePicture(await readAll(upload), box, "webp", "cover");
+  const picture = await resizeInProcess(await readAll(upload), box, "webp", "cover");
   return { picture: new Binary(picture), tag: hash("sha256", picture) };
 }
 

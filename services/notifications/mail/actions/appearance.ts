@@ -3,7 +3,8 @@ import { Binary } from "mongodb";
 import { checkVersion, MalformedUploadError, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { LOGO_BOX, resizePicture } from "#shared/files/pictures";
+import { LOGO_BOX } from "#shared/files/pictures";
+import { resizeInProcess } from "#shared/files/resize-in-process";
 import { readAll } from "#shared/files/stream";
 import { type AppearanceDoc, appearances } from "../appearance.ts";
 import { viewAppearance } from "../building-brand.ts";
@@ -70,7 +71,7 @@ export const putLogo = implement("notifications.putLogo", async (context) => {
   checkManager(context);
   if (!context.upload) throw new MalformedUploadError();
   const logo = new Binary(
-    await resizePicture(await readAll(context.upload), LOGO_BOX, "png"),
+    await resizeInProcess(await readAll(context.upload), LOGO_BOX, "png"),
   );
   return updateAppearance(context, (current) => ({ ...current, logo }));
 });
