@@ -107,3 +107,21 @@ it("initiates a payment for a new booking that has a price", async () => {
     { subject: { type: "booking", id: bookingId }, payerId: userId, amount: 1_200 },
   ]);
 });
+
+it.each([
+  ["discardInvoice", "CHF"],
+  ["issueInvoice", "CURRENCY_FIXED"],
+])("after %s, a change of the building's currency gives %s", async (action, expected) => {
+  const { id, asManager } = await billing.openHouse();
+  const draft = await asManager("billing.createInvoice", {
+    buildingId: id,
+    buyer: { name: "Olga Berg", address: "1 Lime Street" },
+    lines: [{ text: "Lost key", unitPrice: 2_500 }],
+  });
+  await asManager(`billing.${action}`, { id: draft.id });
+  const result = await asManager("billing.updateBillingSettings", {
+    id,
+    currency: "CHF",
+  }).catch((error) => error);
+  expect(result.currency ?? result.code).toBe(expected);
+});

@@ -22,14 +22,15 @@ export const updateBillingSettings = implement(
     return store.inTransaction(async (tx) => {
       const settings = await findSettings(tx, id);
       checkVersion(settings, ifMatch);
-      const nonDraftInvoice = await invoices(tx).findOne({
+      const issuedInvoice = await invoices(tx).findOne({
         buildingId: id,
-        status: { $ne: "draft" },
+        // A discarded draft is void too, but has never got a number.
+        $nor: [{ status: "draft" }, { status: "void", number: null }],
       });
       const { _id: _, ...updatedSettings } = changeSettings(
         settings,
         changes,
-        nonDraftInvoice !== null,
+        issuedInvoice !== null,
         now,
       );
       await billingSettings(tx).updateOne({ _id: id }, { $set: updatedSettings });
