@@ -1,22 +1,30 @@
 /** Builds the URLs that e-mails link to. */
 import type { NotificationSubject } from "../model.ts";
+import type { SubjectType } from "../withdrawal/subject-access.ts";
 
-const PATH_BY_SUBJECT_TYPE: Readonly<Record<string, string>> = {
-  ticket: "tickets",
-  post: "posts",
-  document: "documents",
-  booking: "bookings",
-  provider: "providers",
-  quote: "quotes",
-  job: "jobs",
-  booking_series: "booking-series",
-  waiting: "waiting",
-  invoice: "invoices",
-  payment: "payments",
-  conversation: "conversations",
-  building: "buildings",
-  residency: "residencies",
-};
+/** Null means that the subject has no page of its own, so the e-mail links to the start page. */
+const PATH_BY_SUBJECT_TYPE: Readonly<Record<string, string | null>> = {
+  ticket: "tickets/{id}",
+  incident: "incidents/{id}",
+  post: "posts/{id}",
+  document: "documents/{id}",
+  booking: "bookings/{id}",
+  provider: "providers/{id}",
+  quote: "quotes/{id}",
+  job: "jobs/{id}",
+  booking_series: "booking-series/{id}",
+  waiting: "waiting/{id}",
+  invoice: "invoices/{id}",
+  payment: "payments/{id}",
+  conversation: "conversations/{id}",
+  building: "buildings/{id}",
+  residency: "residencies/{id}",
+  payer_account: "invoices",
+  email_change: null,
+  moderation_case: null,
+  unit: null,
+  webhook_endpoint: null,
+} satisfies Record<SubjectType, string | null>;
 
 export interface Links {
   /** Every URL that this object returns starts with one of these prefixes. */
@@ -31,7 +39,7 @@ export interface Links {
   invoice(token: string): string;
   /**
    * Returns the link to the app's page for a notification's subject, such as a ticket. Returns undefined if there is no
-   * subject, or if `PATH_BY_SUBJECT_TYPE` does not list its type.
+   * subject, or if the subject has no page.
    */
   subject(subject: NotificationSubject | null | undefined): string | undefined;
   /** The app's start page. An e-mail links to it if its subject has no page of its own. */
@@ -59,9 +67,8 @@ export function createLinks(appUrl: string, serverUrl: string): Links {
     invoice: (token) =>
       `${serverUrl}/api/v1/invoices/document?token=${encodeURIComponent(token)}`,
     subject: (subject) => {
-      if (subject?.type === "payer_account") return `${appUrl}/invoices`;
-      const path = subject ? PATH_BY_SUBJECT_TYPE[subject.type] : undefined;
-      return subject && path ? `${appUrl}/${path}/${subject.id}` : undefined;
+      const path = subject && PATH_BY_SUBJECT_TYPE[subject.type];
+      return path ? `${appUrl}/${path.replace("{id}", subject.id)}` : undefined;
     },
   };
 }
