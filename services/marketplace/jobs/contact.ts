@@ -3,8 +3,8 @@
 import type { Call, Store } from "#backbone";
 import { can, RIGHTS } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
-import { providers } from "../repository.ts";
-import { type Contact, ENDED_STATUSES, type JobDoc, wasBooked } from "./model.ts";
+import { providers, quotes } from "../repository.ts";
+import { type Contact, ENDED_STATUSES, type JobDoc } from "./model.ts";
 
 interface CallerContext {
   actor: Actor;
@@ -21,7 +21,7 @@ export async function loadContact(
   job: JobDoc,
   { actor, call, store }: CallerContext,
 ): Promise<Contact | null> {
-  if (!wasBooked(job)) return null;
+  if (!(await wasBooked(job, store))) return null;
   if (job.providerUserId !== actor.userId) return loadProviderContact(job, call, store);
   const userId = ENDED_STATUSES.includes(job.status)
     ? null
@@ -37,6 +37,15 @@ export async function loadContact(
     ...(unitId && { unitId }),
   });
   return contact && { ...contact, ...(unitName && { unitName }) };
+}
+
+/** A job can be cancelled before or after it was booked, and only its quote records which it was. */
+async function wasBooked(
+  { _id: jobId, quoteId, status }: JobDoc,
+  { db }: Store<"marketplace">,
+): Promise<boolean> {
+  if (status !== "cancelled") return status !== "payment_pending";
+  return (await quotes(db).countDocuments({ _id: quoteId, jobId, booked: true })) > 0;
 }
 
 /**

@@ -243,13 +243,6 @@ export function computeNextTransition(job: JobDoc): AutomaticTransition | undefi
   }
 }
 
-/**
- * Returns whether the job is booked or has ever been booked. Only then may the two sides see each other's contact
- * details.
- */
-export const wasBooked = ({ status, paymentId, onAccount }: JobDoc): boolean =>
-  status !== "payment_pending" && (paymentId !== null || onAccount === true);
-
 export const viewJob = viewOf(
   JobSchema,
   (doc: JobDoc, actor: Actor, contact: Contact | null = null) => ({
