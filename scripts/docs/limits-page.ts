@@ -5,11 +5,13 @@ import { MAX_LIMIT } from "#backbone/contracts";
 import { MAX_PAYLOAD_BYTES } from "#backbone/operations";
 import type { Contract } from "#shared/contract";
 import { MAX_EXTRACTION_MS } from "#shared/documents/extract-pdf-text";
+import { ALLOWED_FILE_TYPES } from "#shared/files/file";
 import {
   LARGE_PICTURE_PIXELS,
   MAX_CONVERSION_SECONDS,
   MAX_PIXELS,
 } from "#shared/files/pictures";
+import { MAX_SVG_SECONDS } from "#shared/files/resize-in-process";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { POOL_LIMITS } from "#shared/workers/pool";
 import {
@@ -35,9 +37,11 @@ import {
   FILE_REQUEST_TIMEOUT_MS,
   RECEIVE_TIMEOUT_MS,
 } from "../../services/gateway/settings.ts";
+import { MAX_UNVERIFIED_PHOTO_BYTES } from "../../services/marketplace/listings/photos.ts";
 import { MAX_SHEET_PAGES } from "../../services/residency/codes/codes.ts";
 import { MAX_TEXT_LENGTH } from "../../services/residency/documents/model.ts";
 import { readEnv } from "../../services/settings.ts";
+import { DAILY_LIMITS } from "../../services/tickets/daily-limit.ts";
 import * as tickets from "../../services/tickets/desk/page.ts";
 import { inlineCode, renderTable } from "./domain-page.ts";
 
@@ -57,6 +61,21 @@ function listRouteLimits(contracts: readonly Contract[]): string[][] {
     const label = `${upload || textBody?.otherBytes ? "File" : "Body"} for ${inlineCode(`${method} ${path}`)}`;
     return bytes === undefined ? [] : [[label, formatSize(bytes), BODY_TOO_LARGE]];
   });
+}
+
+/** Returns one row for each limit per minute, with the routes that have it. */
+function listRateLimits(contracts: readonly Contract[]): string[][] {
+  const routesByLimit = Map.groupBy(
+    buildRoutes(contracts),
+    ({ def }) => def.rest?.perMinute ?? 0,
+  );
+  routesByLimit.delete(0);
+  return [...routesByLimit]
+    .sort(([a], [b]) => a - b)
+    .map(([limit, routes]) => [
+      String(limit),
+      routes.map(({ method, path }) => inlineCode(`${method} ${path}`)).join(", "),
+    ]);
 }
 
 export function renderLimitsPage(contracts: readonly Contract[]): string {
@@ -89,8 +108,13 @@ export function renderLimitsPage(contracts: readonly Contract[]): string {
     ...listRouteLimits(contracts),
     [
       "Picture",
-      `${MAX_PIXELS / 1e6} megapixels, converted within ${MAX_CONVERSION_SECONDS} s`,
+      `${MAX_PIXELS / 1e6} megapixels, converted within ${MAX_CONVERSION_SECONDS} s (an SVG within ${MAX_SVG_SECONDS} s of processor time)`,
       "An avatar or logo gets 415 `PICTURE_UNREADABLE`. Other pictures are stored without a thumbnail.",
+    ],
+    [
+      "All photos of a provider who is not verified",
+      formatSize(MAX_UNVERIFIED_PHOTO_BYTES),
+      "409 `PHOTOS_TOO_MANY`",
     ],
     [
       "Text of an uploaded PDF",
@@ -178,6 +202,19 @@ a JSON body of 200 KiB gets the status 413 with the [error code](errors.md) \`BO
 
 ${renderTable(["What", "Limit", "If it is exceeded"], rows)}
 
+Attachments, documents and photos are accepted by their content, whatever their name. These types are allowed: ${ALLOWED_FILE_TYPES.map((type) => type.split("/")[1]).join(", ")}. **Files are not scanned for viruses,** and are served only as downloads.
+An avatar, a logo or the picture of a room may also be an SVG or TIFF file. Only a PNG or WebP copy of it is stored.
+
+## Rate limits
+
+An IP address and an account can each send ${formatCount(readEnv({}).RATE_LIMIT_PER_MINUTE)} requests a minute (\`RATE_LIMIT_PER_MINUTE\`). An IP address can send ${readEnv({}).RATE_LIMIT_AUTH_PER_MINUTE} to the routes for logging in and registering (\`RATE_LIMIT_AUTH_PER_MINUTE\`).
+Further requests get 429 \`RATE_LIMITED\`, with the header \`Retry-After\`. Some routes have a lower limit for each caller:
+
+${renderTable(["Requests a minute", "Routes"], listRateLimits(contracts))}
+
+A resident or tradesperson can write ${DAILY_LIMITS.tickets} tickets and ${DAILY_LIMITS.comments} comments on tickets a day (UTC), counted by each node. Staff, API keys and reports of a danger have no such limit.
+A higher \`RATE_LIMIT_PER_MINUTE\` raises the daily limits in proportion, and 0 turns off all limits in this section.
+
 ## Heavy tasks
 
 Some work takes so much processor time that it would delay other requests. These *heavy tasks* therefore run in separate threads:
@@ -195,7 +232,7 @@ For example, a bank statement of 20 MiB with 75,000 payments takes 18 seconds if
 With 1 GB of cache, the same import can fail and delay other writes. On such a server, split the statement into shorter periods.
 
 **Pictures** are converted by the library libvips in its own threads, two at a time. Pictures above ${LARGE_PICTURE_PIXELS / 1e6} megapixels wait in a separate line and are converted one at a time,
-because they can need 4 bytes of memory for each pixel.
+because they can need 4 bytes of memory for each pixel. Avatars, logos and pictures of rooms have a third line, and each is converted in a process of its own.
 
 **The text of an uploaded PDF** is read later by a background job, in a thread of its own.
 `;

@@ -5,6 +5,7 @@ import * as actions from "./actions/index.ts";
 import { ensureAreaIndexes } from "./areas/area.ts";
 import { ATTACHMENTS } from "./attachments.ts";
 import { tickets } from "./contract.ts";
+import { DailyLimit } from "./daily-limit.ts";
 import { upgradeDesk } from "./desk/indexes.ts";
 import { ensureViewIndexes } from "./desk/views.ts";
 import { backfillJobStates, scheduleJobStateBackfill } from "./earlier-jobs.ts";
@@ -43,6 +44,9 @@ export default domain(tickets, {
     );
     await scheduleJobStateBackfill(backbone);
   },
+  deps: ({ backbone }) => ({
+    dailyLimit: new DailyLimit(backbone.env.RATE_LIMIT_PER_MINUTE),
+  }),
   jobs: [...ticketTimers, recalculateTickets, backfillJobStates],
   actions,
   handlers: {

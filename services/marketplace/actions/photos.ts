@@ -16,6 +16,7 @@ import { canSee, type ListingDoc } from "../listings/model.ts";
 import {
   deletePhotos,
   MAX_PHOTOS,
+  MAX_UNVERIFIED_PHOTO_BYTES,
   PHOTO_LINK_PATH,
   type PhotoDoc,
   photos,
@@ -28,6 +29,7 @@ import {
   listings,
   loadForChange,
   type MarketTx,
+  providers,
 } from "../repository.ts";
 
 const isVisibleTo = (actor: Actor) => (listing: ListingDoc) => canSee(listing, actor);
@@ -70,6 +72,7 @@ export const createPhoto = implement("marketplace.createPhoto", async (context) 
       const photoCollection = photos(tx);
       const limit = { collection: photos, per: { listingId }, most: MAX_PHOTOS };
       if (!(await canAddWithinLimit(tx, limit))) throw new TooManyPhotosError(MAX_PHOTOS);
+      await checkStorageLimit(tx, photo);
       await photoCollection.insertOne(photo);
       return viewPhoto(photo, buildLinks);
     });
@@ -78,6 +81,22 @@ export const createPhoto = implement("marketplace.createPhoto", async (context) 
     throw error;
   }
 });
+
+/** Anybody can apply as a provider, so the photos of a provider who is not verified have a total limit. */
+async function checkStorageLimit(
+  tx: MarketTx,
+  { providerId, bytes }: PhotoDoc,
+): Promise<void> {
+  if (await providers(tx).findOne({ _id: providerId, status: "verified" })) return;
+  await tx.lock(`photos/${providerId}`);
+  const stored = await photos(tx)
+    .find({ providerId }, { projection: { bytes: 1 } })
+    .toArray();
+  if (
+    stored.reduce((sum, photo) => sum + photo.bytes, bytes) > MAX_UNVERIFIED_PHOTO_BYTES
+  )
+    throw new TooManyPhotosError({ bytes: MAX_UNVERIFIED_PHOTO_BYTES });
+}
 
 export const listPhotos = implement(
   "marketplace.listPhotos",

@@ -24,7 +24,10 @@ export const TooManyListingsError = conflict(
 );
 export const TooManyPhotosError = conflict(
   "PHOTOS_TOO_MANY",
-  (limit: number) => `A listing can have at most ${limit} photos. Delete one first.`,
+  (limit: number | { bytes: number }) =>
+    typeof limit === "number"
+      ? `A listing can have at most ${limit} photos. Delete one first.`
+      : `Until a provider is verified, their photos can take at most ${limit.bytes / 2 ** 20} MiB. Delete one first.`,
 );
 export const BuildingCurrencyError = invalid(
   "CURRENCY_OF_ANOTHER_BUILDING",

@@ -10,6 +10,8 @@ import { viewOf } from "#shared/view";
 import { PhotoSchema } from "./schemas.ts";
 
 export const MAX_PHOTOS = 10;
+/** The total size of the photos that a provider may store while they are not verified. */
+export const MAX_UNVERIFIED_PHOTO_BYTES = 250 * 2 ** 20;
 export const PHOTOS = "photos";
 export const photos = declareCollection<PhotoDoc>(PHOTOS);
 /** The URL path under which the signed links to photos are served. */

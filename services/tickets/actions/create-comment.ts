@@ -20,6 +20,8 @@ export const createComment = implement("tickets.createComment", async (context) 
   const { params, actor, ifMatch, store, now } = context;
   const { id, body, visibility = "public", isEmergency, keepMerged } = params;
   const dangers = detectDangers({ title: "", description: body });
+  if (!isEmergency && dangers.length === 0)
+    context.deps.dailyLimit.count("comments", actor, now);
   const versionFields = { version: 1, createdAt: now, updatedAt: now };
   const doc: CommentDoc = {
     _id: newId(),

@@ -62,6 +62,8 @@ export const create = implement("tickets.create", async (context) => {
   );
   const dangers = detectDangers(fields);
   const isDanger = isEmergency ?? dangers.length > 0;
+  if (!isEmergency && dangers.length === 0)
+    context.deps.dailyLimit.count("tickets", actor, now);
   const report = isDanger ? { ...fields, priority: "urgent" as const } : fields;
   const origin: TicketOrigin = {
     buildingId,
