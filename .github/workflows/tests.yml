@@ -54,6 +54,19 @@ jobs:
           init-shell: none
       - run: ${{ matrix.command }}
 
+  # SECURITY.md has the deadlines for what this finds. It does not run for a change, because a new advisory would fail every change.
+  audit:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        folder: [., site]
+    runs-on: ubuntu-24.04
+    steps:
+      - *checkout
+      - run: npm audit --package-lock-only
+        working-directory: ${{ matrix.folder }}
+
   tier-3:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     name: ${{ matrix.command }}
