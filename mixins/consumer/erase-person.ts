@@ -44,11 +44,12 @@ async function eraseOutboxRows(
   personId: string,
 ): Promise<void> {
   const outbox = libraryCollection<OutboxRow>(tx, OUTBOX);
-  for (const { _id, body } of await outbox.find({ person: personId }).toArray())
+  const aboutPerson = { $or: [{ person: personId }, { otherPeople: personId }] };
+  for (const { _id, body } of await outbox.find(aboutPerson).toArray())
     await outbox.updateOne({ _id }, { $set: { body: blankBody(body, registry) } });
   const delayedEvents = libraryCollection<DelayedRow>(tx, DELAYED_EVENTS);
   for (const { _id, row } of await delayedEvents
-    .find({ "row.person": personId })
+    .find({ $or: [{ "row.person": personId }, { "row.otherPeople": personId }] })
     .toArray())
     await delayedEvents.updateOne(
       { _id },

@@ -67,11 +67,17 @@ export interface EventVersion {
 export interface Personal {
   /** The name of the payload field that holds the person's id, such as `userId`. */
   readonly of: string;
+  /** The fields with the ids of other people who may have written the personal fields, such as `actorId`. */
+  readonly alsoOf?: readonly string[];
   /** The replacement value for each personal field, such as `{ email: "" }`. The values must match the event's schema. */
   readonly blank: Readonly<Record<string, unknown>>;
 }
 export interface EventOptions<P> {
-  personal?: { of: Extract<keyof P, string>; blank: Partial<P> };
+  personal?: {
+    of: Extract<keyof P, string>;
+    alsoOf?: readonly Extract<keyof P, string>[];
+    blank: Partial<P>;
+  };
   /**
    * Set this on an event that reports a deleted account. The value is the name of the payload field with the person's
    * id, such as `userId`. Every service that consumes the event then erases that person's data from its stored events.

@@ -18,6 +18,16 @@ export function findPersonId(
   return formatId(value);
 }
 
+/** Returns the ids of all people whose deletion erases the payload's personal fields. */
+export function findPersonIds(
+  definition: EventDef | undefined,
+  payload: unknown,
+): string[] {
+  const { of = [], alsoOf = [] } = definition?.personal ?? {};
+  const ids = [of, alsoOf].flat().map((field) => formatId(getField(payload, field)));
+  return [...new Set(ids)].filter((id) => id !== undefined);
+}
+
 export const blankPayload = (definition: EventDef, payload: object): object => ({
   ...payload,
   ...definition.personal?.blank,

@@ -6,7 +6,7 @@ import type { ConsumeMessage } from "amqplib";
 import type { ClientSession, Db } from "mongodb";
 import { readEventMeta } from "../amqp/message.ts";
 import type { Backbone } from "../backbone.ts";
-import { blankBody, findPersonId } from "../contracts/personal.ts";
+import { blankBody, findPersonIds } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
@@ -223,15 +223,11 @@ async function redactIfErased(
   now: Date,
 ): Promise<IncomingDeadLetter> {
   const { def } = registry.event(incomingDeadLetter.eventType) ?? {};
-  const personId = findPersonId(
-    def,
-    parseEnvelopeFields(incomingDeadLetter.content).payload,
-  );
-  if (
-    personId === undefined ||
-    !(await checkErasedInTransaction(db, session, personId, now))
-  )
-    return incomingDeadLetter;
+  const { payload } = parseEnvelopeFields(incomingDeadLetter.content);
+  let isErased = false;
+  for (const personId of findPersonIds(def, payload))
+    isErased ||= await checkErasedInTransaction(db, session, personId, now);
+  if (!isErased) return incomingDeadLetter;
   return {
     ...incomingDeadLetter,
     content: Buffer.from(

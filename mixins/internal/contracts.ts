@@ -25,7 +25,12 @@ export {
   type Version,
   versionedEvent,
 } from "../contracts/contract.ts";
-export { blankPayload, findErasedPersonId, findPersonId } from "../contracts/personal.ts";
+export {
+  blankPayload,
+  findErasedPersonId,
+  findPersonId,
+  findPersonIds,
+} from "../contracts/personal.ts";
 export { createRegistry, hasOutbox, type Registry } from "../contracts/registry.ts";
 export { compileDecode } from "../contracts/schema/decode.ts";
 export {

@@ -6,7 +6,7 @@ import { type Filter, Timestamp } from "mongodb";
 import { type EventMeta, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 import type { SendableRow } from "../amqp/message.ts";
 import type { Version } from "../contracts/contract.ts";
-import { findPersonId } from "../contracts/personal.ts";
+import { findPersonIds } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { newId } from "../util/values/ids.ts";
 import { ContractViolatedError, NotOwnerError, PayloadTooLargeError } from "./errors.ts";
@@ -45,6 +45,8 @@ export interface OutboxRow extends SendableRow {
    * person's data can be erased.
    */
   person?: string;
+  /** The ids of further such people, if the contract has `alsoOf`. */
+  otherPeople?: string[];
   /**
    * The time of publication. Only earlier releases set it. The current relay leaves the row unchanged, and records the
    * publication in a separate document, a receipt.
@@ -198,7 +200,7 @@ export function buildOutboxRow(
     timestamp: timestamp.toISOString(),
   });
   const body = `${envelopeJson.slice(0, -1)},"payload":${json}}`;
-  const person = findPersonId(registeredEvent.def, payload);
+  const [person, ...otherPeople] = findPersonIds(registeredEvent.def, payload);
   const row: OutboxRow = {
     _id: eventId,
     eventId,
@@ -209,6 +211,7 @@ export function buildOutboxRow(
     meta,
     arrived: SET_BY_SERVER,
     ...(options.optional && { optional: true }),
+    ...(otherPeople.length > 0 && { otherPeople }),
   };
   return person === undefined ? row : { ...row, person };
 }

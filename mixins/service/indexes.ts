@@ -70,7 +70,7 @@ export async function ensureBackboneIndexes(
     makeIndexes(libraryCollection(db, OUTBOX), [
       // The relay's search for unpublished rows and the metrics read rows in the order of their insertion.
       { key: { arrived: 1 } },
-      ...(["waits", "failed"] as const).map((field) => ({
+      ...(["waits", "failed", "person", "otherPeople"] as const).map((field) => ({
         key: { [field]: 1 },
         partialFilterExpression: { [field]: { $exists: true } },
       })),
@@ -81,7 +81,6 @@ export async function ensureBackboneIndexes(
         name: "replays",
         partialFilterExpression: { target: { $exists: true } },
       },
-      { key: { person: 1 }, partialFilterExpression: { person: { $exists: true } } },
     ]),
     makeIndexes(libraryCollection(db, RECEIPTS), [
       { key: { rows: 1 } },

@@ -4,11 +4,12 @@ import { analytics } from "./contract.ts";
 import { onAny } from "./handlers/on-any.ts";
 import { ensureIndexes } from "./repository.ts";
 import { closeRefundWaits } from "./saga/close-refund-waits.ts";
+import { upgradeAuthors } from "./upgrade-authors.ts";
 import { upgradeTicketTitles } from "./upgrade-ticket-titles.ts";
 
 export default domain(analytics, {
   indexes: (db, { env }) => ensureIndexes(db, env.EVENT_LOG_RETENTION_DAYS),
-  migrations: [closeRefundWaits, upgradeTicketTitles],
+  migrations: [closeRefundWaits, upgradeTicketTitles, upgradeAuthors],
   actions,
   handlers: {
     "#": onAny,

@@ -144,7 +144,8 @@ export const analytics = defineContract({
   processing: {
     purpose:
       "Operators can see how each event was handled, and what an error has affected.",
-    afterDeletion: "Daily counts, and events from which the person's texts are erased.",
+    afterDeletion:
+      "Daily counts, and events from which the person's texts are erased. Events about orders and about other people's comments keep the title of the listing or post, which says what they are about.",
     expires: {
       events: { what: "the event log", setting: "EVENT_LOG_RETENTION_DAYS" },
       sagas: {

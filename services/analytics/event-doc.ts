@@ -19,9 +19,9 @@ export interface EventDoc {
   buildingId: string | null;
   /**
    * The id of the person whose personal data the payload contains, or null. When that person's account is deleted, the
-   * data are erased from the payload.
+   * data are erased from the payload. It is a list if the data may be those of several people.
    */
-  personId: string | null;
+  personId: string | string[] | null;
   /**
    * The saga (the process around a booking, marketplace job or house fee) to which the event belongs, such as
    * `booking/<id>`. It is absent in documents from earlier releases.

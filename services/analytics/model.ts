@@ -1,7 +1,7 @@
 /** Builds the documents of the event log and of the daily event counts. */
 import type { IncomingEvent } from "#backbone";
 import { canonicalIds, isId } from "#backbone/basics";
-import { blankPayload, findPersonId, type Registry } from "#backbone/contracts";
+import { blankPayload, findPersonIds, type Registry } from "#backbone/contracts";
 import type { EventDef } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 import type { CountDoc } from "./repository.ts";
@@ -26,6 +26,9 @@ export function erasePayload(
   const { def } = registry.event(eventType) ?? {};
   return def ? JSON.stringify(blankPayload(def, JSON.parse(payload))) : "{}";
 }
+
+export const toPersonField = (ids: string[]): EventDoc["personId"] =>
+  ids.length > 1 ? ids : (ids[0] ?? null);
 
 const readText = (payload: unknown, field: string): string | null => {
   const value = (payload as Record<string, unknown> | null)?.[field];
@@ -60,7 +63,9 @@ export function buildEventDoc(
     aggregateId: meta.aggregateId ?? null,
     aggregateVersion: meta.aggregateVersion ?? null,
     buildingId: (def ? readText : readId)(payload, "buildingId"),
-    personId: def ? (findPersonId(def, payload) ?? null) : readId(payload, "userId"),
+    personId: def
+      ? toPersonField(findPersonIds(def, payload))
+      : readId(payload, "userId"),
     sagaId: def ? findSagaId(eventType, payload) : null,
     payload: JSON.stringify(payload),
     payloadVersion: def?.current ?? version,

@@ -9,11 +9,12 @@ import { onUser } from "./handlers/on-user.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { lowercaseBlockIds, lowercaseRoleIds } from "./lowercase-ids.ts";
 import { postTimerJob } from "./notices/post-timers.ts";
+import { eraseFlagNotes } from "./people/departure.ts";
 import { addSortKeys, ensureIndexes, FILES } from "./repository.ts";
 
 export default domain(community, {
   indexes: ensureIndexes,
-  migrations: [addSortKeys, lowercaseBlockIds, lowercaseRoleIds],
+  migrations: [addSortKeys, lowercaseBlockIds, lowercaseRoleIds, eraseFlagNotes],
   async prepare({ database, clock }) {
     await deleteOrphanedFiles(database("community"), FILES, clock(), [
       "_id",

@@ -127,17 +127,20 @@ export const events = {
         "The sum of the weights of all open reports about the content, including this report.",
     }),
   }),
-  "mention.created": event({
-    contentType: oneOf("post", "comment"),
-    contentId: Id,
-    ...postIds,
-    postTitle: Type.String(),
-    authorId: Id,
-    userIds: Type.Array(Id, {
-      description:
-        "The members to notify: those who are mentioned and may read the text. Members who have blocked the author, or whom the author has blocked, are left out.",
-    }),
-  }),
+  "mention.created": event(
+    {
+      contentType: oneOf("post", "comment"),
+      contentId: Id,
+      ...postIds,
+      postTitle: Type.String(),
+      authorId: Id,
+      userIds: Type.Array(Id, {
+        description:
+          "The members to notify: those who are mentioned and may read the text. Members who have blocked the author, or whom the author has blocked, are left out.",
+      }),
+    },
+    { personal: { of: "authorId", blank: { postTitle: "" } } },
+  ),
   /** Published when a manager silences a member, who may then not write in the building before `until`. */
   "silence.created": event(
     { buildingId: Id, userId: Id, until: Time, reason: Type.String() },

@@ -31,7 +31,7 @@ export const community = defineContract({
   processing: {
     purpose: "Neighbours and managers communicate with each other.",
     afterDeletion:
-      "Their posts and comments, with a former resident as the author. Their messages remain visible to the recipients.",
+      "Their posts and comments, with a former resident as the author. Their messages and the titles of their conversations remain visible to the recipients.",
     expires: {
       silences: {
         what: "members who may not write for a time",

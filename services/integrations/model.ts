@@ -76,10 +76,10 @@ export interface DeliveryDoc {
   occurredAt: Date;
   payload: object;
   /**
-   * The id of the user whose personal data are in the payload. These data are erased when that user's account is
-   * deleted.
+   * The ids of the users whose personal data may be in the payload. These data are erased when one of their accounts is
+   * deleted. Earlier releases stored a single id.
    */
-  person?: string;
+  person?: string | string[];
   status: "waiting" | "delivered" | "failed" | "dropped";
   tries: { at: Date; answer: number | null; fault: string | null }[];
   createdAt: Date;

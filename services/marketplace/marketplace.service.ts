@@ -3,6 +3,7 @@ import { deleteOrphanedFiles } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
 import { marketplace } from "./contract.ts";
 import { documentTimerJob } from "./documents/expiry.ts";
+import { eraseProviderTexts } from "./erase-provider-texts.ts";
 import { onModerationResult } from "./handlers/on-moderation-result.ts";
 import { onPayment } from "./handlers/on-payment.ts";
 import { onResidentUnverified } from "./handlers/on-resident-unverified.ts";
@@ -21,7 +22,7 @@ import { revealReviewsJob } from "./reviews/change.ts";
 export default domain(marketplace, {
   reads: PROVIDERS,
   indexes: ensureIndexes,
-  migrations: [ensureObjections, markBuildingOrders],
+  migrations: [ensureObjections, markBuildingOrders, eraseProviderTexts],
   async prepare(backbone) {
     await deleteOrphanedFiles(backbone.database("marketplace"), PHOTOS, backbone.clock());
     await startMetricSampling(backbone);

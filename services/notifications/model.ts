@@ -15,6 +15,12 @@ export interface NotificationSubject {
   id: string;
 }
 
+/** Says who has written one of a notification's variables. It is erased if that user deletes their account. */
+export interface VariableAuthor {
+  userId: string;
+  variable: "title" | "reason";
+}
+
 export interface NotificationDoc {
   _id: string;
   /**
@@ -39,6 +45,8 @@ export interface NotificationDoc {
    * their account.
    */
   namedId?: string | null;
+  /** It is absent if the notification quotes no title or reason. */
+  authors?: VariableAuthor[];
   /**
    * Set if the notification is a broadcast to a building. It is not sent if the recipient has left that building by
    * then.
@@ -97,7 +105,7 @@ export interface DeliveryDoc {
   _id: string;
   notificationId: string;
   userId?: string;
-  namedId?: string | null;
+  namedId?: string | string[] | null;
   channel: ExternalChannel;
   to: string;
   subject: string;

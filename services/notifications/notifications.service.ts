@@ -9,6 +9,7 @@ import { sampleFailures } from "./delivery/metrics.ts";
 import { buildJobPools, closeDeps, createDeps } from "./deps.ts";
 import { secondErasureJob } from "./directory/forget.ts";
 import { lowerRoleIds } from "./directory/lower-role-ids.ts";
+import { upgradeAuthors } from "./directory/upgrade-authors.ts";
 import { onAccess } from "./handlers/on-access.ts";
 import { onAccount } from "./handlers/on-account.ts";
 import { onBooking } from "./handlers/on-booking.ts";
@@ -47,7 +48,7 @@ import { scheduleMissedWithdrawals, withdrawUnreadable } from "./withdrawal/with
 export default domain(notifications, {
   reads: NOTIFICATIONS,
   indexes: (db, { env }) => ensureIndexes(db, env.NOTIFICATION_RETENTION_DAYS),
-  migrations: [lowerRoleIds],
+  migrations: [lowerRoleIds, upgradeAuthors],
   async prepare(backbone) {
     await loadFirm(backbone.env);
     await sampleFailures(backbone);

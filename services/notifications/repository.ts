@@ -67,6 +67,7 @@ export async function ensureIndexes(db: Db, retentionDays: number): Promise<void
         key: { namedId: 1 },
         partialFilterExpression: { namedId: { $gt: "" } },
       },
+      { name: "authors", key: { "authors.userId": 1 }, sparse: true },
       {
         name: "document",
         key: { "subject.type": 1, "subject.id": 1 },

@@ -251,7 +251,13 @@ export const events = {
       actorId: Type.String(),
       version,
     },
-    erasableTitle,
+    {
+      personal: {
+        of: "reporterId",
+        alsoOf: ["actorId"],
+        blank: { title: "", reason: null },
+      },
+    },
   ),
   "ticket.merged": event(
     {

@@ -66,7 +66,8 @@ export const tickets = defineContract({
   restoreInput: false,
   processing: {
     purpose: "Residents report problems in the building, and staff solve them.",
-    afterDeletion: "Their tickets and comments, with a former resident as the author.",
+    afterDeletion:
+      "Their tickets, comments and attachments, and the reasons in a ticket's history, with a former resident as the author. They are the building's record of its repairs.",
     expires: { alarms: { what: "when a person declared emergencies", period: "1 day" } },
   },
   schemas: {

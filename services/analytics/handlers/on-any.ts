@@ -40,7 +40,7 @@ export const onAny: BatchHandler<EventName, "analytics"> = {
       ...(await findErasedIds(tx, personIds)),
     ]);
     for (const doc of docs)
-      if (doc.personId !== null && erasedUserIds.has(doc.personId))
+      if ([doc.personId ?? []].flat().some((id) => erasedUserIds.has(id)))
         doc.payload = erasePayload(doc, registry);
     // The inbox, which records handled events to filter out duplicates, forgets an event after a while. An event that
     // is replayed later reaches this handler again. It is already in the log, so it is not inserted or counted a second

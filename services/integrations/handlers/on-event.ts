@@ -1,6 +1,6 @@
 import type { BatchHandler } from "#backbone";
 import { buildRecord, newId } from "#backbone/basics";
-import { findPersonId } from "#backbone/contracts";
+import { findPersonIds } from "#backbone/contracts";
 import { LONG_LINGER } from "#shared/flow/lingering";
 import { newDeliveryJob } from "../deliver.ts";
 import type { DeliveryDoc } from "../model.ts";
@@ -21,7 +21,7 @@ const createDeliveries: BatchHandler<WebhookEvent, "integrations"> = {
       .toArray();
     for (const { event, tx: eventTx } of batch) {
       const { eventId, eventType, timestamp, payload } = event;
-      const personId = findPersonId(registry.event(eventType)?.def, payload);
+      const personIds = findPersonIds(registry.event(eventType)?.def, payload);
       const newDeliveries = activeEndpoints
         .filter(
           (endpoint) =>
@@ -36,7 +36,7 @@ const createDeliveries: BatchHandler<WebhookEvent, "integrations"> = {
             eventType,
             occurredAt: timestamp,
             payload,
-            ...(personId && { person: personId }),
+            ...(personIds.length > 0 && { person: personIds }),
             status: "waiting",
             tries: [],
             createdAt: tx.now,

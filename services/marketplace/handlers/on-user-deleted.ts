@@ -1,6 +1,7 @@
 import type { HandlersOf } from "#backbone";
 import { blankAnswersWith } from "#backbone/support";
 import { REASONS } from "#shared/reasons";
+import { WITH_PROVIDER_REASON } from "../erase-provider-texts.ts";
 import { history } from "../history.ts";
 import { cancelOpenOrders, disputeStartedJobs, PRIVATE_ORDERS } from "../leaving.ts";
 import { deletePhotos } from "../listings/photos.ts";
@@ -59,6 +60,10 @@ export const onUserDeleted = {
     await quotes(tx).updateMany(
       { providerUserId: userId },
       { $set: blankProviderFields },
+    );
+    await jobs(tx).updateMany(
+      { providerUserId: userId, ...WITH_PROVIDER_REASON },
+      { $set: { reason: null } },
     );
     await jobs(tx).updateMany(
       { providerUserId: userId },

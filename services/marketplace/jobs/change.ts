@@ -48,7 +48,7 @@ export async function saveJobTransition(
   if (before.status !== "payment_pending") return;
   const quote = await quotes(tx).findOne({ _id: after.quoteId });
   if (quote?.jobId === after._id)
-    await undoAcceptance(tx, quote, after.reason ?? REASONS.notPaid);
+    await undoAcceptance(tx, quote, after.reason ?? REASONS.notPaid, actorId);
 }
 
 /**

@@ -98,7 +98,7 @@ export const jobEvents = {
       actorId: Actor,
       version: Version,
     },
-    { personal: { of: "customerId", blank: { reason: null } } },
+    { personal: { of: "customerId", alsoOf: ["actorId"], blank: { reason: null } } },
   ),
   /** Published when one side proposes another time for a booked job. `job.moved` follows if the other side accepts. */
   "job.move_proposed": event(moveFields),

@@ -119,7 +119,7 @@ export function updateAvailability(
   return {
     ...listing,
     // A closed provider has deleted their account. The listing's text could identify that person, so it is erased.
-    ...(provider.status === "closed" && { title: "", description: "" }),
+    ...(provider.status === "closed" && { title: "", description: "", area: "" }),
     status,
     providerName: provider.name,
     userId: provider.userId,

@@ -119,11 +119,14 @@ function publishAdmission(
 }
 
 /**
- * Updates a provider's listings, except the closed ones, after the provider has changed. A listing stores the
- * provider's name and rating, and is available only where the provider may work.
+ * Updates a provider's listings after the provider has changed. A listing stores the provider's name and rating, and is
+ * available only where the provider may work. Closed listings are updated only when the provider's data are erased.
  */
 async function updateListings(tx: MarketTx, provider: ProviderDoc): Promise<void> {
-  const filter = { providerId: provider._id, status: { $ne: "closed" as const } };
+  const filter = {
+    providerId: provider._id,
+    ...(provider.status !== "closed" && { status: { $ne: "closed" as const } }),
+  };
   for (const listing of await listings(tx).find(filter).toArray()) {
     const updatedListing = updateAvailability(listing, provider);
     if (isDeepStrictEqual(updatedListing, listing)) continue;

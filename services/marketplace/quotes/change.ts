@@ -46,10 +46,11 @@ export async function saveQuoteTransition(
   before: QuoteDoc,
   after: QuoteDoc,
   actorId: string,
+  reasonById?: string,
 ): Promise<void> {
   await saveQuote(tx, after);
   await recordHistory(tx, after, actorId);
-  publishQuoteTransition(tx, before, after, actorId);
+  publishQuoteTransition(tx, before, after, actorId, reasonById);
 }
 
 const findCompetingQuotes = (
@@ -83,10 +84,11 @@ export async function undoAcceptance(
   tx: MarketTx,
   quote: QuoteDoc,
   reason: string,
+  reasonById: string,
 ): Promise<void> {
   if (quote.status !== "accepted") return;
   const after = reopenAcceptedQuote(quote, reason, tx.now);
-  await saveQuoteTransition(tx, quote, after, SYSTEM_ACTOR_ID);
+  await saveQuoteTransition(tx, quote, after, SYSTEM_ACTOR_ID, reasonById);
   await reopenCompetingQuotes(tx, quote);
 }
 

@@ -108,10 +108,22 @@ export const quoteEvents = {
       from: QuoteStatusSchema,
       to: QuoteStatusSchema,
       reason: nullable(Type.String()),
+      reasonById: Type.Optional(
+        Type.String({
+          description:
+            "Who has given the reason, if it was copied from the cancellation of the quote's unpaid job.",
+        }),
+      ),
       actorId: Actor,
       version: Version,
     },
-    { personal: { of: "customerId", blank: { reason: null } } },
+    {
+      personal: {
+        of: "customerId",
+        alsoOf: ["actorId", "reasonById"],
+        blank: { reason: null },
+      },
+    },
   ),
 };
 

@@ -82,6 +82,7 @@ export function publishQuoteTransition(
   before: QuoteDoc,
   after: QuoteDoc,
   actorId: string,
+  reasonById?: string,
 ): void {
   const { reason, version } = after;
   const statusChange = { from: before.status, to: after.status };
@@ -92,6 +93,7 @@ export function publishQuoteTransition(
       ...buildQuoteFields(after),
       ...statusChange,
       reason: maskedReason,
+      ...(reasonById && { reasonById }),
       actorId,
       version,
     },

@@ -50,9 +50,9 @@ export interface Message {
   };
   /**
    * The id of another user whom the text names or quotes. If the message is stored instead of sent, this id is stored
-   * too, so that the message can be deleted when that user deletes their account.
+   * too, so that the message can be deleted when that user deletes their account. It is a list if the text may quote several users.
    */
-  namedId: string | null;
+  namedId: string | string[] | null;
   /** True if this is a retry. An earlier attempt may have succeeded although its response was lost. */
   repeated: boolean;
   /**

@@ -248,6 +248,6 @@ async function buildMessage(
     urgency: TOPICS[topic].urgency,
     unsubscribeUrl,
     data: { template: doc.template, subject: doc.subject ?? null, link: link ?? null },
-    namedId: mailDetails?.quotedUserId ?? doc.namedId ?? null,
+    namedId: mailDetails?.quotedUserIds?.concat(doc.namedId ?? []) ?? doc.namedId ?? null,
   };
 }

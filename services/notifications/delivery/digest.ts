@@ -157,7 +157,10 @@ async function attemptDigest(
       unsubscribeUrl,
       urgency,
       data: { template: DIGEST_JOB_KIND, subject: null },
-      namedId: null,
+      namedId: includedDocs.flatMap(({ namedId, authors = [] }) => [
+        ...authors.map(({ userId }) => userId),
+        ...(namedId ? [namedId] : []),
+      ]),
       repeated: attempts > 1,
       since: data.digestAt,
     };

@@ -3,7 +3,9 @@
  * are removed from other people's notifications.
  */
 
+import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
+import { inChunks } from "#backbone/basics";
 import { defineSecondErasureJob, type SessionCollection } from "#backbone/support";
 import { failures } from "../delivery/failures.ts";
 import type { NotificationDoc } from "../model.ts";
@@ -29,6 +31,7 @@ export async function forgetPerson(
 ): Promise<void> {
   await notifications(tx).deleteMany({ userId });
   await anonymizeMentions(notifications(tx), userId);
+  await eraseQuotedTexts(tx, userId);
   const addressFilters = email === "" ? [] : [{ to: email }];
   await deliveries(tx).deleteMany({
     $or: [{ userId }, { namedId: userId }, ...addressFilters],
@@ -39,6 +42,25 @@ export async function forgetPerson(
   await pushSubscriptions(tx).deleteMany({ userId });
   await residents(tx).deleteMany({ userId });
   await roles(tx).deleteMany({ userId });
+}
+
+/** Erases the titles and reasons that a user has written from all notifications, and deletes their stored messages. */
+export async function eraseQuotedTexts(
+  source: Db | Tx<"notifications">,
+  userId: string,
+): Promise<void> {
+  // The methods that are used here work in the same way inside and outside of a transaction.
+  const [collection, messages] = [notifications(source as Db), deliveries(source as Db)];
+  const byAuthor = { "authors.userId": userId };
+  const docs = await collection.find(byAuthor, { projection: { _id: 1 } }).toArray();
+  for await (const chunk of inChunks(docs))
+    await messages.deleteMany({ notificationId: { $in: chunk.map(({ _id }) => _id) } });
+  for (const [variable, blank] of Object.entries({ title: "", reason: null }))
+    await collection.updateMany(
+      { authors: { $elemMatch: { userId, variable } }, variables: { $exists: true } },
+      { $set: { [`variables.${variable}`]: blank } },
+    );
+  await collection.updateMany(byAuthor, { $pull: { authors: { userId } } });
 }
 
 /** Removes a user's name and texts from other people's notifications, including notifications that are already hidden. */

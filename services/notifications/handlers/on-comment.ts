@@ -62,6 +62,7 @@ export const onComment = {
       template: "mention_created",
       variables: { name: await findDisplayName(tx, authorId), title },
       ...comment,
+      titleBy: contentType === "post" ? authorId : null,
       namedId: authorId,
       subject: toSubject("post", postId),
     });

@@ -37,7 +37,11 @@ function buildStatusNotices(
     !onAccount &&
     (status === "completed" || (status === "cancelled" && refundedAmount < amount));
   const variables = { ...time, status, reason };
-  const notice = { template: "job_status_changed", subject: toSubject(jobId) } as const;
+  const notice = {
+    template: "job_status_changed",
+    subject: toSubject(jobId),
+    reasonBy: actorId,
+  } as const;
   return [
     { ...notice, to: [providerUserId], except: actorId, variables },
     {
@@ -158,6 +162,7 @@ export const onJob = {
       to: managers,
       template: "job_to_decide",
       variables: { ...time, reason },
+      reasonBy: event.payload.actorId,
       subject,
     });
   },

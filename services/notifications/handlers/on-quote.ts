@@ -100,6 +100,7 @@ export const onQuote = {
       ],
       except: actorId,
       template: "quote_status_changed",
+      reasonBy: event.payload.reasonById ?? actorId,
       variables,
       subject: toSubject(quoteId),
     });

@@ -76,6 +76,7 @@ const createVisitHandler =
         template,
         variables: { number, ...(title && { title }), name, startsAt, endsAt, timeZone },
         subject: { type: "ticket", id },
+        titleBy: reporterId,
         ...(providerUserId !== null && { namedId: providerUserId }),
       };
     });
@@ -93,6 +94,7 @@ const notifyAdministrators: JobHandler<JobStatusEvent> = async (event, tx, call)
     to: (await call("iam.administrators", {})).userIds.filter(canDecide),
     template: "job_to_decide",
     variables: { title, startsAt, endsAt, timeZone, reason },
+    reasonBy: event.payload.actorId,
     subject: { type: "job", id: jobId },
   });
 };

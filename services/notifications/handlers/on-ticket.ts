@@ -211,6 +211,7 @@ export const onTicket = {
           : staff.filter((id) => id !== reporterId),
       template: "ticket_status_changed",
       variables: { ...describeTicket(event), to, reason, resolution },
+      reasonBy: actorId,
       to: [reporterId, ...staff],
       except: actorId,
       subject: toSubject(ticketId),

@@ -19,11 +19,13 @@ export interface DirectMail {
   locale: string;
   /** The name and logo of the building in whose name the e-mail is sent. */
   house?: BuildingBrand | null;
+  /** The user whose account the e-mail is about. A stored copy of the e-mail is deleted with that account. */
+  namedId?: string;
 }
 
 export async function sendDirectMail(
   { deps: { senders, links, firm } }: Pick<DeliverTools, "deps">,
-  { id, template, email, title, body, locale, house: brand = null }: DirectMail,
+  { id, template, email, title, body, locale, house: brand = null, namedId }: DirectMail,
   { attempts, dueAt }: { attempts: number; dueAt: Date },
 ): Promise<void> {
   const sendPromise = senders.email.send({
@@ -38,7 +40,7 @@ export async function sendDirectMail(
     urgency: "normal",
     unsubscribeUrl: null,
     data: { template, subject: null },
-    namedId: null,
+    namedId: namedId ?? null,
     repeated: attempts > 1,
     since: dueAt,
   });

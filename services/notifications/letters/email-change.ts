@@ -38,7 +38,13 @@ export const mailNewAddress: JobKind<"notifications", EmailChangeData> = {
       expiresAt,
       timeZone,
     };
-    const mail = { id: `${changeId}-new`, template, email, locale } as const;
+    const mail = {
+      id: `${changeId}-new`,
+      template,
+      email,
+      locale,
+      namedId: userId,
+    } as const;
     await sendDirectMail(
       tools,
       { ...mail, ...render(template, "email", variables, locale) },

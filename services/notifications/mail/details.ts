@@ -19,11 +19,8 @@ type MailSource = Pick<
 
 export interface LoadedDetails {
   details: MailDetails;
-  /**
-   * The author of the text that the e-mail quotes. If they delete their account, any stored copy of the e-mail is
-   * deleted.
-   */
-  quotedUserId?: string;
+  /** The users whose texts the details quote. A stored e-mail is deleted if one of them deletes their account. */
+  quotedUserIds?: string[];
 }
 
 const MAX_QUOTE_LENGTH = 1_000;
@@ -112,9 +109,11 @@ async function loadTicketDetails(
   const quotedText = TEMPLATES_QUOTING_DESCRIPTION.includes(template)
     ? description
     : comment;
-  if (!quotedText) return { details: { ticket } };
+  // The author of the description is the reporter, who has also written the title.
+  const quotedUserIds = [description, comment].flatMap((text) => text?.authorId ?? []);
+  if (!quotedText) return { details: { ticket }, quotedUserIds };
   const quote = excerpt(quotedText.text, MAX_QUOTE_LENGTH);
-  return { details: { ticket: { ...ticket, quote } }, quotedUserId: quotedText.authorId };
+  return { details: { ticket: { ...ticket, quote } }, quotedUserIds };
 }
 
 async function loadInvoiceDetails(

@@ -1,7 +1,7 @@
 /** Creates notifications for an event, one per person and channel, in the event's transaction. */
 
 import type { NewJob, Tx } from "#backbone";
-import { newId } from "#backbone/basics";
+import { getField, newId, typedKeys } from "#backbone/basics";
 import { matching, readTogether } from "#backbone/support";
 import { DELIVER_JOB_KIND, type DeliverData } from "../delivery/deliver.ts";
 import { buildDigestJob } from "../delivery/digest.ts";
@@ -11,6 +11,7 @@ import {
   buildNotificationKey,
   type NotificationDoc,
   type NotificationSubject,
+  type VariableAuthor,
 } from "../model.ts";
 import { isChannelEnabled, type PreferencesDoc } from "../preferences/preferences.ts";
 import type { SubscriptionDoc } from "../preferences/push-subscription.ts";
@@ -45,6 +46,10 @@ interface TemplateNotice<T extends Template> {
    * their account.
    */
   namedId?: string;
+  /** Who has written the variable `title`. For a ticket, the default is the `reporterId` of the causing event. */
+  titleBy?: string | null;
+  /** Who has written the variable `reason`. */
+  reasonBy?: string;
   /** The id of the comment that the notification is about. */
   commentId?: string;
   /** The id of the chat message that the notification is about. */
@@ -214,6 +219,7 @@ function buildNotificationDoc(
 ): NotificationDoc {
   const { template, variables, subject, namedId, buildingId, commentId, messageId } =
     notice;
+  const authors = listAuthors(notice, payload);
   const isInApp = channel === "in_app";
   const houseId =
     buildingId ?? (payload as { buildingId?: unknown } | undefined)?.buildingId;
@@ -226,6 +232,7 @@ function buildNotificationDoc(
     variables,
     subject: subject ?? null,
     namedId: namedId ?? null,
+    ...(authors.length > 0 && { authors }),
     ...(buildingId !== undefined && { buildingId }),
     ...(channel === "email" && typeof houseId === "string" && { houseId }),
     ...(commentId !== undefined && { commentId }),
@@ -238,6 +245,20 @@ function buildNotificationDoc(
     ...(isInApp && { updatedAt: now }),
     settledAt: isInApp ? now : null,
   };
+}
+
+function listAuthors(
+  { subject, variables, titleBy, reasonBy }: Notice,
+  payload: unknown,
+): VariableAuthor[] {
+  const reporterId = subject?.type === "ticket" && getField(payload, "reporterId");
+  const authorIds = { title: titleBy ?? reporterId, reason: reasonBy };
+  return typedKeys(authorIds).flatMap((variable) => {
+    const userId = authorIds[variable];
+    return typeof userId === "string" && getField(variables, variable)
+      ? { userId, variable }
+      : [];
+  });
 }
 
 function buildDeliverJob(

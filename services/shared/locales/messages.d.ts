@@ -358,7 +358,7 @@ export type Messages = {
   };
   "notifications/mention_created": {
     "title": (values: { hasName: string | boolean; name: string | number }) => string;
-    "body": (values: { title: string | number }) => string;
+    "body": (values: { hasTitle: string | boolean; title: string | number }) => string;
   };
   "notifications/message_sent": {
     "title": (values: { hasName: string | boolean; name: string | number }) => string;
@@ -521,7 +521,7 @@ export type Messages = {
     "body": (values: { clock: string | boolean; dueAt: string | number }) => string;
   };
   "notifications/ticket_reported": {
-    "title": (values: { number: string | number; title: string | number }) => string;
+    "title": (values: { number: string | number; hasTitle: string | boolean; title: string | number }) => string;
     "body": (values: { hasName: string | boolean; name: string | number; priority: string | number }) => string;
   };
   "notifications/ticket_status_changed": {

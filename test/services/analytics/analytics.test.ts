@@ -5,6 +5,7 @@ import schema from "../../../services/analytics/analytics.service.ts";
 import { events } from "../../../services/analytics/repository.ts";
 import { closeRefundWaits } from "../../../services/analytics/saga/close-refund-waits.ts";
 import { sagas } from "../../../services/analytics/saga/saga-state.ts";
+import { upgradeAuthors } from "../../../services/analytics/upgrade-authors.ts";
 import { upgradeTicketTitles } from "../../../services/analytics/upgrade-ticket-titles.ts";
 import { newActor } from "../../support/services/actors.ts";
 import { ticketCreated, userCreated } from "../../support/services/events.ts";
@@ -76,5 +77,40 @@ it.each([
       number,
       title: expectedTitle,
     });
+  },
+);
+
+it.each([
+  ["before the migration", null],
+  ["after the migration", null],
+  ["never", "I am ill."],
+])(
+  "a reason logged by release 1.7.0 is erased only when its author's account is deleted (deleted: %s)",
+  async (when, expectedReason) => {
+    const [eventId, actorId] = [newId(), newId()];
+    const { ticketId, number, buildingId, reporterId } = ticketCreated();
+    const change = {
+      from: "in_progress",
+      to: "open",
+      reason: "I am ill.",
+      actorId,
+      version: 2,
+    };
+    await analytics.deliver(
+      "ticket.status_changed",
+      { ticketId, number, buildingId, reporterId, assigneeId: null, ...change },
+      { eventId },
+    );
+    await events(analytics.db).updateOne(
+      { _id: eventId },
+      { $set: { personId: reporterId } },
+    );
+    const deleteAccount = () =>
+      analytics.deliver("user.deleted", { userId: actorId, version: 2 });
+    if (when.startsWith("before")) await deleteAccount();
+    await upgradeAuthors(analytics.db, { info() {} });
+    if (when.startsWith("after")) await deleteAccount();
+    const { payload } = await events(analytics.db).findOne({ _id: eventId });
+    expect(JSON.parse(payload)).toMatchObject({ number, reason: expectedReason });
   },
 );

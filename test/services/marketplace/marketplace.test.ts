@@ -1,8 +1,16 @@
 /** Tests the marketplace service: accepted offers, their payments, and listings. */
+import { Readable } from "node:stream";
 import { expect, it } from "@jest/globals";
 import { newId, UnavailableError } from "#backbone/basics";
 import { buildOfferLines, buildWorkSlot, WINDOW_CLEANING } from "#harness/market";
+import { PNG } from "#harness/product";
+import { eraseProviderTexts } from "../../../services/marketplace/erase-provider-texts.ts";
+import {
+  MAX_UNVERIFIED_PHOTO_BYTES,
+  photos,
+} from "../../../services/marketplace/listings/photos.ts";
 import schema from "../../../services/marketplace/marketplace.service.ts";
+import { listings } from "../../../services/marketplace/repository.ts";
 import { newActor, newResident, newUser } from "../../support/services/actors.ts";
 import { paymentSucceeded } from "../../support/services/events.ts";
 import { setUpService } from "../../support/services/service.ts";
@@ -91,4 +99,94 @@ it("a listing can be created while billing is down, using the currency that the 
     code: "CURRENCY_OF_ANOTHER_BUILDING",
   });
   market.answers["billing.currenciesOf"] = originalAnswer;
+});
+
+it.each([
+  ["before it was paid", 240, false],
+  ["after it was paid", 264, true],
+])(
+  "a job that was cancelled %s shows the provider's contact details only if it had been booked",
+  async (_, inHours, isPaid) => {
+    const quoteId = await acceptOffer(inHours);
+    const { jobId: id } = await asAnn("marketplace.getQuote", { id: quoteId });
+    const payment = paymentSucceeded({
+      subject: { type: "quote", id: quoteId },
+      payerId: ann.userId,
+      buildingId,
+      amount: 8_000,
+      currency: "EUR",
+    });
+    await market.db
+      .collection("jobs")
+      .updateOne({ _id: id }, { $set: { paymentId: payment.paymentId } });
+    if (isPaid) await market.deliver("payment.succeeded", payment);
+    await asAnn("marketplace.transitionJob", { id, to: "cancelled" });
+    const { contact } = await asAnn("marketplace.getJob", { id });
+    expect(contact?.email).toBe(isPaid ? "pat@example.com" : undefined);
+  },
+);
+
+async function applyWithDraft() {
+  const applicant = newUser();
+  const asApplicant = market.as(applicant);
+  const { id: providerId } = await asApplicant("marketplace.createProvider", {
+    name: "Quick Panes",
+    categories: ["cleaning"],
+    buildingIds: [buildingId],
+  });
+  const draft = {
+    ...WINDOW_CLEANING,
+    currency: "EUR",
+    area: "Elm Street",
+    status: "draft",
+  };
+  const { id } = await asApplicant("marketplace.createListing", draft);
+  return { applicant, asApplicant, providerId, id };
+}
+
+it("limits the total size of photos only while a provider is not verified", async () => {
+  const { asApplicant, providerId, id } = await applyWithDraft();
+  const upload = (send, listingId) =>
+    send(
+      "marketplace.createPhoto",
+      { id: listingId, name: "a.png", sha256: "a".repeat(64) },
+      { stream: Readable.from([PNG]) },
+    );
+  await upload(asApplicant, id);
+  for (const ownerId of [providerId, provider.id])
+    await photos(market.db).insertOne({
+      _id: newId(),
+      listingId: newId(),
+      providerId: ownerId,
+      bytes: MAX_UNVERIFIED_PHOTO_BYTES,
+    });
+  await expect(upload(asApplicant, id)).rejects.toMatchObject({
+    code: "PHOTOS_TOO_MANY",
+    message: expect.stringContaining("250 MiB"),
+  });
+  expect(await upload(asPat, listing.id)).toMatchObject({ name: "a.png" });
+});
+
+it("a migration erases the listings that release 1.7.0 kept of a deleted provider, and no others", async () => {
+  const { applicant, id } = await applyWithDraft();
+  const { userId } = applicant;
+  await market.deliver("user.deleted", { userId, version: 2 });
+  const texts = {
+    title: "Panes",
+    description: "By Quentin.",
+    area: "Elm Street",
+    providerName: "Quick Panes",
+  };
+  await listings(market.db).updateOne({ _id: id }, { $set: { ...texts, userId } });
+  await eraseProviderTexts(market.db);
+  expect(await listings(market.db).findOne({ _id: id })).toMatchObject({
+    title: "",
+    description: "",
+    area: "",
+    providerName: "",
+    userId: null,
+  });
+  expect(await asAnn("marketplace.getListing", { id: listing.id })).toMatchObject({
+    title: WINDOW_CLEANING.title,
+  });
 });

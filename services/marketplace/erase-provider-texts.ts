@@ -1,0 +1,34 @@
+import type { Filter } from "mongodb";
+import type { Migration } from "#backbone/support";
+import { REASONS } from "#shared/reasons";
+import type { JobDoc } from "./jobs/model.ts";
+import { jobs, listings, providers } from "./repository.ts";
+
+/**
+ * Matches the jobs whose `reason` the provider may have written. Only these statuses can be set by a provider, and a job
+ * does not record who has set its status.
+ */
+export const WITH_PROVIDER_REASON: Filter<JobDoc> = {
+  status: { $in: ["in_progress", "delivered", "cancelled"] },
+  reason: { $nin: [null, ...Object.values(REASONS)] },
+};
+
+/** A migration that erases the texts that releases up to 1.7.0 kept after a provider had deleted their account. */
+export const eraseProviderTexts: Migration = async (db) => {
+  const closedIds = await providers(db).distinct("_id", { status: "closed" });
+  const blankFields = {
+    providerName: "",
+    userId: null,
+    title: "",
+    description: "",
+    area: "",
+  };
+  await listings(db).updateMany(
+    { providerId: { $in: closedIds } },
+    { $set: blankFields },
+  );
+  await jobs(db).updateMany(
+    { providerUserId: null, ...WITH_PROVIDER_REASON },
+    { $set: { reason: null } },
+  );
+};
