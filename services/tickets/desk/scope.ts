@@ -85,9 +85,7 @@ export function buildScopes(actor: Actor, buildingId: string | undefined): Scope
  */
 export function buildOwnScopes(actor: Actor, buildingId: string | undefined): Scope[] {
   const reporterId = isKey(actor) ? { $in: [] } : actor.userId;
-  // Tickets with a `caller` are left out. A member of staff who records a phone call is stored as the reporter, but it
-  // is not their problem.
-  const filter = { reporterId, caller: null, ...(buildingId && { buildingId }) };
+  const filter = { reporterId, ...NOT_FOR_CALLER, ...(buildingId && { buildingId }) };
   return [{ filter, by: "reporter" }];
 }
 
