@@ -296,6 +296,8 @@ export interface StatusChange {
   deferUntil?: Date;
   /** If true, staff can resolve an open or deferred ticket without first setting it to `in_progress`. */
   skipStart?: boolean;
+  /** If true, the visit is removed. Without it, only a status that ends the work removes the visit. */
+  cancelVisit?: boolean;
 }
 
 /** Converts the parameters of a request to a `StatusChange`. */
@@ -357,14 +359,10 @@ function checkDetails(ticket: TicketDoc, statusChange: StatusChange, now: Date):
     throw new StepDetailMissingError(to, "reason");
 }
 
-/**
- * Returns a copy of a duplicate that is a separate ticket again. Its visit time is removed, because that time came from
- * the main ticket and would not be updated any more.
- */
+/** Returns a copy of a duplicate that is a separate ticket again. It keeps the visit, for which its reporter waits. */
 export const unmerge = (ticket: TicketDoc): TicketDoc => ({
   ...ticket,
   mergedInto: null,
-  ...(ticket.mergedInto && { visitAt: null }),
 });
 
 /**
@@ -379,7 +377,7 @@ export const applyAutomaticChange = (
 
 function applyStatusChange(
   ticket: TicketDoc,
-  { to, reason, resolution, deferUntil }: StatusChange,
+  { to, reason, resolution, deferUntil, cancelVisit }: StatusChange,
   now: Date,
 ): TicketDoc {
   const isReopening = ticket.status === "resolved" && to === "open";
@@ -391,6 +389,7 @@ function applyStatusChange(
     deferUntil: to === "deferred" ? (deferUntil ?? null) : null,
     stepAt: now,
     ...(ticket.reopenedFrom && { reopenedFrom: null }),
+    ...(cancelVisit && { visitAt: null }),
     ...(DONE_STATUSES.includes(to) && { awaitsReply: false, visitAt: null }),
     ...(isReopening &&
       (ticket.toldDanger ?? ticket.dangers) && {

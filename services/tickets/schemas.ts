@@ -302,4 +302,10 @@ export const statusChangeParams = {
       description: "If true, staff can resolve a ticket that is still open or deferred.",
     }),
   ),
+  cancelVisit: Type.Optional(
+    Type.Boolean({
+      description:
+        "If true, the staff's visit is cancelled too, and the reporter is notified. Use it with `deferred`.",
+    }),
+  ),
 };

@@ -3,12 +3,13 @@
  * duplicates the same status.
  */
 import type { Tx } from "#backbone";
-import { publishStatusChange, publishUpdated } from "./events.ts";
+import { publishAssigned, publishStatusChange, publishUpdated } from "./events.ts";
 import { applyAutomaticChange, type TicketDoc, unmerge } from "./model.ts";
 import { loadActiveDuplicates, saveTicket } from "./repository.ts";
 import { FINAL_STATUSES } from "./states.ts";
 import { findStandIns } from "./teams/team.ts";
 import { setTimers } from "./timers.ts";
+import { hasLostVisit, publishCancelledVisit } from "./visit.ts";
 
 const SYSTEM_ACTOR_ID = "system:tickets";
 
@@ -38,6 +39,7 @@ export async function handleStatusChange(
   // A reopened ticket needs attention, so the team is notified if the assignee is away or there is none.
   const watcherIds = after.status === "open" ? await findStandIns(tx, after) : undefined;
   publishStatusChange(tx, before, after, actorId, watcherIds, isBulk);
+  if (!isByReporter) publishCancelledVisit(tx, before, after, actorId);
   await setTimers(tx, after);
   const isWithdrawal =
     isByReporter && before.status !== "resolved" && FINAL_STATUSES.includes(after.status);
@@ -46,6 +48,10 @@ export async function handleStatusChange(
       const unmergedTicket = await reactivateTicket(tx, duplicate, SYSTEM_ACTOR_ID);
       await setTimers(tx, unmergedTicket);
       publishUpdated(tx, unmergedTicket, SYSTEM_ACTOR_ID);
+      // The assignee reads that the main ticket is withdrawn, and must learn that this ticket's visit still stands.
+      const { assigneeId, visitAt } = unmergedTicket;
+      if (assigneeId && visitAt && visitAt > tx.now)
+        publishAssigned(tx, unmergedTicket, assigneeId, SYSTEM_ACTOR_ID);
       continue;
     }
     const { status: to, reason, resolution, deferUntil } = after;
@@ -54,10 +60,12 @@ export async function handleStatusChange(
       ...(reason && !isByReporter && { reason }),
       ...(resolution && { resolution }),
       ...(deferUntil && { deferUntil }),
+      cancelVisit: hasLostVisit(before, after),
     };
     const updatedDuplicate = applyAutomaticChange(duplicate, statusChange, tx.now);
     await saveTicket(tx, duplicate, updatedDuplicate, { actorId });
     publishStatusChange(tx, duplicate, updatedDuplicate, actorId, undefined, isBulk);
+    publishCancelledVisit(tx, duplicate, updatedDuplicate, actorId);
   }
 }
 

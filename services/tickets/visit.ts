@@ -1,6 +1,6 @@
 /**
- * Keeps the time of the staff's visit the same on a main ticket and its duplicates, because all reporters wait for the
- * same visit.
+ * Keeps the time of the staff's visit the same on a main ticket and its duplicates, and reports a cancelled visit,
+ * because all reporters wait for that visit.
  */
 import type { Tx } from "#backbone";
 import { revise } from "#shared/revise";
@@ -27,4 +27,22 @@ export async function copyVisitToDuplicates(
     await saveTicket(tx, duplicate, updatedDuplicate, { actorId });
     publishUpdated(tx, updatedDuplicate, actorId, duplicate);
   }
+}
+
+export const hasLostVisit = (before: TicketDoc, after: TicketDoc): boolean =>
+  Boolean(before.visitAt) && !after.visitAt;
+
+/**
+ * Publishes `ticket.updated` if a change of status has cancelled the visit. The visit of a resolved ticket is not
+ * reported as cancelled, because the work is done.
+ */
+export function publishCancelledVisit(
+  tx: Tx<"tickets">,
+  before: TicketDoc,
+  after: TicketDoc,
+  actorId: string,
+): void {
+  const isResolved = before.status === "resolved" || after.status === "resolved";
+  if (hasLostVisit(before, after) && !isResolved)
+    publishUpdated(tx, after, actorId, before);
 }

@@ -189,7 +189,7 @@ describe("visit times", () => {
     expect((await ticket.resident.get()).visitAt).toBeNull();
   });
 
-  it("merged tickets share one visit time until the duplicate is separated", async () => {
+  it("merged tickets share one visit time", async () => {
     const { report } = openBuilding();
     const [main, duplicate] = [await report(), await report()];
     const [first, second] = [inDays(1), inDays(2)];
@@ -201,7 +201,81 @@ describe("visit times", () => {
         [null, first],
         [first, second],
       ]);
-    expect((await duplicate.staff.step("in_progress")).visitAt).toBeNull();
+  });
+
+  async function mergeWithVisit() {
+    const { report, staff } = openBuilding();
+    const [main, duplicate, visitAt] = [await report(), await report(), inDays(1)];
+    await main.staff.merge(duplicate);
+    await main.staff.setVisit(visitAt);
+    return { main, duplicate, visitAt, staff };
+  }
+
+  it.each([
+    ["staff start it", ({ duplicate }) => STEPS.starts(duplicate)],
+    ["staff defer it", ({ duplicate }) => STEPS.defers(duplicate)],
+    ["its reporter writes of a danger", ({ duplicate }) => STEPS.reportsGas(duplicate)],
+    ["the main ticket is withdrawn", ({ main }) => STEPS.withdraws(main)],
+  ])(
+    "a duplicate keeps its visit when it is separated because %s",
+    async (_, separate) => {
+      const merged = await mergeWithVisit();
+      const { duplicate, visitAt } = merged;
+      await separate(merged);
+      expect(await duplicate.resident.get()).toMatchObject({ mergedInto: null, visitAt });
+      expect(await listChanges(duplicate)).toEqual([[null, visitAt]]);
+    },
+  );
+
+  it("the assignee is told of a duplicate whose visit remains after the main ticket is withdrawn", async () => {
+    const { main, duplicate } = await mergeWithVisit();
+    const assigneeId = newId();
+    await stored.updateOne({ _id: duplicate.id }, { $set: { assigneeId } });
+    await STEPS.withdraws(main);
+    expect(
+      await tickets.published("ticket.assigned", { ticketId: duplicate.id }),
+    ).toMatchObject([{ assigneeId }]);
+  });
+
+  it.each([
+    ["deferred", {}, "keeps"],
+    ["deferred", { cancelVisit: false }, "keeps"],
+    ["deferred", { cancelVisit: true }, "cancels"],
+    ["cancelled", {}, "cancels"],
+    ["resolved", {}, "removes"],
+    ["resolved", { cancelVisit: true }, "removes"],
+  ])(
+    "the status %s with %j %s the visit of a ticket and its duplicate, alone and in bulk",
+    async (to, fields, effect) => {
+      const step = {
+        to,
+        reason: "No parts.",
+        resolution: "Done.",
+        skipStart: true,
+        deferUntil: inDays(9),
+        ...fields,
+      };
+      for (const isBulk of [false, true]) {
+        const { main, duplicate, visitAt, staff } = await mergeWithVisit();
+        if (isBulk) await staff("tickets.transitionMany", { ids: [main.id], ...step });
+        else await main.staff.step(to, step);
+        for (const ticket of [main, duplicate]) {
+          expect((await ticket.resident.get()).visitAt).toBe(
+            effect === "keeps" ? visitAt : null,
+          );
+          expect((await listChanges(ticket)).slice(1)).toEqual(
+            effect === "cancels" ? [[visitAt, null]] : [],
+          );
+        }
+      }
+    },
+  );
+
+  it("cancelling a duplicate's visit leaves the main ticket's visit in place", async () => {
+    const { main, duplicate, visitAt } = await mergeWithVisit();
+    await duplicate.staff.step("deferred", { deferUntil: inDays(9), cancelVisit: true });
+    expect((await listChanges(duplicate)).at(-1)).toEqual([visitAt, null]);
+    expect((await main.resident.get()).visitAt).toBe(visitAt);
   });
 
   it("hides the visit time from a reporter who has moved out", async () => {
@@ -214,6 +288,25 @@ describe("visit times", () => {
       JSON.stringify([await resident.get(), await resident.history()]),
     ).not.toContain(visitAt);
   });
+});
+
+it("a recorded call is in the own list of the resident whom it names, and never in that of the staff", async () => {
+  const { buildingId, staff } = openBuilding();
+  const unitId = newId();
+  const ann = newResident(buildingId, unitId);
+  const call = {
+    unitId,
+    category: "other",
+    title: "Tap",
+    description: "It drips.",
+    caller: { name: "Ann's son" },
+  };
+  await staff("tickets.create", call);
+  const { id } = await staff("tickets.create", { ...call, reporterId: ann.userId });
+  expect((await tickets.as(ann)("tickets.list", { own: true })).items).toMatchObject([
+    { id },
+  ]);
+  expect((await staff("tickets.list", { own: true })).items).toEqual([]);
 });
 
 it("resolving an open or deferred ticket directly requires a staff role and the parameter skipStart", async () => {
