@@ -45,7 +45,7 @@ export function useDangerCheck(text: string): Omit<DangerCheck, "text"> {
 }
 
 type TypedValues = Partial<
-  Record<"title" | "description" | "body" | "urgency" | "outcome" | "internal", string>
+  Record<"title" | "description" | "body" | "urgency" | "reopens" | "internal", string>
 > & {
   /** The name of the text field in which the user typed last. */
   activeField?: string | undefined;
@@ -60,7 +60,7 @@ export const isTyping = ({ target, isTrusted }: Event): boolean =>
 
 /**
  * Returns the current values of the form that contains `elementRef`. The values are also updated when a draft is
- * restored or the form is reset.
+ * restored or sent.
  */
 export function useTypedValues(
   elementRef: RefObject<HTMLElement | null>,
@@ -83,7 +83,6 @@ export function useTypedValues(
     // Listen in the capture phase, because the events that are fired when a draft is restored don't bubble.
     const options = { capture: true, signal: listeners.signal };
     form?.addEventListener("input", readForm, options);
-    form?.addEventListener("reset", () => setTypedValues({}), options);
     return () => listeners.abort();
   }, []);
   return typedValues;

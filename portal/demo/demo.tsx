@@ -30,7 +30,7 @@ const ConsoleLink = (props: {
   consolePath: string;
   text: string;
 }): VNode => (
-  <p class="d-flex gap-2 mt-3 mb-0 d-print-none">
+  <p class="d-flex gap-2 my-3 d-print-none">
     <props.icon class="mt-1" aria-hidden="true" />
     <a href={`/console?demo#${props.consolePath}`} target="_blank" rel="noreferrer">
       {props.text}

@@ -5,11 +5,11 @@ import { api, type Ticket } from "../api/api.ts";
 import { useAllPages } from "../api/hooks.ts";
 import { ApiError } from "../api/problem.ts";
 import { DeclareIncident } from "../incidents/declare.tsx";
-import { needsSkipStart } from "../tickets/step.tsx";
+import { DeferFields, needsSkipStart, readDeferFields } from "../tickets/step.tsx";
 import { priorities, statuses, terms } from "../tickets/terms.tsx";
 import { explain, t as ticket } from "../tickets/words.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { CheckField, Field, Select, TextArea } from "../ui/fields.tsx";
+import { CheckField, Select, TextArea } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
@@ -81,7 +81,7 @@ export function BulkActions({
         submit={common.save}
         onSubmit={toSubmitHandler((values) => setStatus(tickets, values))}
       >
-        <StatusFields />
+        <StatusFields tickets={tickets} />
       </DialogButton>
       <DialogButton
         title={t.setPriority}
@@ -126,11 +126,9 @@ export function BulkActions({
   );
 }
 
-async function setStatus(
-  tickets: Ticket[],
-  { text, optional }: FormValues,
-): Promise<BulkResult> {
-  const [to, until] = [text("to") as Ticket["status"], optional("until")];
+async function setStatus(tickets: Ticket[], values: FormValues): Promise<BulkResult> {
+  const { text, optional } = values;
+  const to = text("to") as Ticket["status"];
   const ids = tickets.filter(({ status }) => status !== to).map(({ id }) => id);
   if (ids.length === 0) return { refused: [] };
   return api.post("/tickets/transitions", {
@@ -140,7 +138,7 @@ async function setStatus(
       skipStart: needsSkipStart(tickets, to),
       reason: optional("reason"),
       resolution: optional("resolution"),
-      deferUntil: until && new Date(`${until}T08:00`).toISOString(),
+      ...(to === "deferred" && readDeferFields(values)),
     },
   });
 }
@@ -160,7 +158,7 @@ async function setPriority(
   return { refused };
 }
 
-function StatusFields(): VNode {
+function StatusFields({ tickets }: { tickets: Ticket[] }): VNode {
   const [to, setTo] = useState("in_progress");
   const note = to === "resolved" ? "resolution" : "reason";
   return (
@@ -173,7 +171,7 @@ function StatusFields(): VNode {
         onChange={setTo}
       />
       {to === "deferred" && (
-        <Field name="until" label={ticket.until} type="date" max="9999-12-31" />
+        <DeferFields tickets={tickets.filter(({ status }) => status !== to)} />
       )}
       <TextArea
         name={note}

@@ -53,7 +53,7 @@ function ConversationDetails({ conversation }: { conversation: Conversation }): 
       path,
       body: { body: text("body"), fileIds: await uploadPhotos(photos) },
     });
-    photos.set([]);
+    photos.remove(photos.files);
   }
 
   return (

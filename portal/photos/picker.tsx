@@ -20,7 +20,9 @@ const MAX_PHOTOS = 10;
 
 export interface PhotoSelection {
   files: readonly File[];
-  set(files: readonly File[]): void;
+  add(files: readonly File[]): void;
+  /** Removes these photos. Photos that were added after this render, for example during an upload, stay. */
+  remove(files: readonly File[]): void;
   /** The position of the photo that is being uploaded, counted from 1. It is undefined while no upload runs. */
   uploadingNumber: number | undefined;
   /**
@@ -36,21 +38,29 @@ export interface PhotoSelection {
  */
 export function usePhotos(draft: string): PhotoSelection {
   const [files, setFiles] = useState<readonly File[]>([]);
+  const latestFiles = useRef(files);
   const [uploadingNumber, setUploadingNumber] = useState<number>();
   useEffect(() => {
-    void loadDraftFiles(draft).then((draftFiles) =>
-      setFiles((currentFiles) => (currentFiles.length > 0 ? currentFiles : draftFiles)),
-    );
+    void loadDraftFiles(draft).then((draftFiles) => draftFiles[0] && add(draftFiles));
   }, [draft]);
   function set(newFiles: readonly File[]): void {
+    latestFiles.current = newFiles;
     setFiles(newFiles);
     void saveDraftFiles(draft, newFiles);
   }
+  function add(newFiles: readonly File[]): void {
+    const isNew = (file: File): boolean =>
+      !latestFiles.current.some((existing) => isSameFile(existing, file));
+    set([...latestFiles.current, ...newFiles.filter(isNew)]);
+  }
+  const remove = (oldFiles: readonly File[]): void =>
+    set(latestFiles.current.filter((file) => !oldFiles.includes(file)));
   async function uploadAll<T>(upload: (file: File) => Promise<T>): Promise<T[]> {
     if (files.length > MAX_PHOTOS) throw new InputError(t.tooMany({ most: MAX_PHOTOS }));
     const results: T[] = [];
     try {
       for (const file of files) {
+        if (!latestFiles.current.includes(file)) continue;
         setUploadingNumber(results.length + 1);
         results.push(await upload(await shrinkPhoto(file)));
       }
@@ -59,32 +69,17 @@ export function usePhotos(draft: string): PhotoSelection {
     }
     return results;
   }
-  return { files, set, uploadingNumber, uploadAll };
+  return { files, add, remove, uploadingNumber, uploadAll };
 }
 
 const isSameFile = (a: File, b: File): boolean => a.name === b.name && a.size === b.size;
-
-const createAddHandler =
-  ({ files, set }: PhotoSelection) =>
-  (pickedFiles: File[]): void =>
-    set([
-      ...files,
-      ...pickedFiles.filter(
-        (picked) => !files.some((existing) => isSameFile(existing, picked)),
-      ),
-    ]);
 
 /**
  * A compact photo picker with a single icon button. It needs no camera button, because phones offer the camera in their
  * file dialog.
  */
 export const PhotoButton = ({ photos }: { photos: PhotoSelection }): VNode => (
-  <PhotoInput
-    icon={Camera}
-    text={t.choose}
-    onPick={createAddHandler(photos)}
-    isIconOnly
-  />
+  <PhotoInput icon={Camera} text={t.choose} onPick={photos.add} isIconOnly />
 );
 
 export const PhotoPicker = ({ photos }: { photos: PhotoSelection }): VNode => (
@@ -92,30 +87,25 @@ export const PhotoPicker = ({ photos }: { photos: PhotoSelection }): VNode => (
     <ChosenPhotos photos={photos} />
     {photos.uploadingNumber === undefined && (
       <div class="d-flex flex-wrap gap-2">
-        <PhotoInput
-          icon={Camera}
-          text={t.take}
-          onPick={createAddHandler(photos)}
-          isCamera
-        />
-        <PhotoInput icon={ImagePlus} text={t.choose} onPick={createAddHandler(photos)} />
+        <PhotoInput icon={Camera} text={t.take} onPick={photos.add} isCamera />
+        <PhotoInput icon={ImagePlus} text={t.choose} onPick={photos.add} />
       </div>
     )}
   </div>
 );
 
 export function ChosenPhotos({
-  photos: { files, set, uploadingNumber },
+  photos: { files, remove, uploadingNumber },
 }: {
   photos: PhotoSelection;
 }): VNode {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const form = ref.current?.closest("form");
-    const discard = (): void => set([]);
+    const discard = (): void => remove(files);
     form?.addEventListener("discard", discard);
     return () => form?.removeEventListener("discard", discard);
-  }, [set]);
+  }, [remove]);
   return (
     <div ref={ref}>
       {files.length > 0 && (
@@ -124,7 +114,7 @@ export function ChosenPhotos({
             <Preview
               key={`${file.name} ${file.size}`}
               file={file}
-              onRemove={() => set(files.filter((candidate) => candidate !== file))}
+              onRemove={() => remove([file])}
             />
           ))}
         </div>

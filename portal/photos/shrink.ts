@@ -33,5 +33,7 @@ export async function shrinkPhoto(file: File): Promise<File> {
   const dot = file.name.lastIndexOf(".");
   return new File([blob], `${dot > 0 ? file.name.slice(0, dot) : file.name}.jpg`, {
     type: blob.type,
+    // The upload's idempotency key depends on this time, so a retry must find the same one.
+    lastModified: file.lastModified,
   });
 }

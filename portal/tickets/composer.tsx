@@ -1,90 +1,19 @@
 /** The reply form below a ticket's timeline, which both the residents and the staff use. */
+import { SendHorizontal, TriangleAlert } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { api, type Input, type Ticket } from "../api/api.ts";
-import { type ApiError, isTransientError } from "../api/problem.ts";
+import type { Ticket } from "../api/api.ts";
 import { SafetyAdvice } from "../danger/advice.tsx";
 import { isTyping, useDangerCheck, useTypedValues } from "../danger/hooks.ts";
-import {
-  chooseAdvice,
-  isAlarmPromised,
-  readEmergencyAnswer,
-} from "../danger/question.tsx";
+import { chooseAdvice } from "../danger/question.tsx";
 import { t as danger } from "../danger/words.ts";
 import { ChosenPhotos, PhotoButton, usePhotos } from "../photos/picker.tsx";
 import { usePerson } from "../shell/person.ts";
 import { CheckField } from "../ui/fields.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
-import { InputError } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
-import { MAX_REASON_LENGTH, transitionTicket, useWorkActions } from "./step.tsx";
+import { useSendReply } from "./send-reply.ts";
 import { explain, t } from "./words.ts";
-
-/**
- * Helps the reporter reopen a resolved ticket: it selects the answer that the problem is back, and focuses the reply
- * field.
- */
-export function startReopening(): void {
-  document.querySelector<HTMLElement>(".composer [value=back]")?.click();
-  document.querySelector<HTMLElement>(".composer textarea")?.focus();
-}
-
-/**
- * Returns whether a reply reopens a resolved ticket. It does if the user says that the problem is back, or declares an
- * emergency.
- */
-const reopensTicket = ({ text }: FormValues): boolean =>
-  text("outcome") === "back" || text("urgency") === "yes";
-
-/**
- * Checks a reply before it is sent.
- * @throws InputError if required text is missing, the text is too long, or an internal note has photos
- */
-function validateReply(
-  values: FormValues,
-  hasPhotos: boolean,
-  asksOutcome: boolean,
-): void {
-  const { text, has } = values;
-  const isReopening = asksOutcome && reopensTicket(values);
-  const isBlank = !text("body") && text("urgency") !== "yes";
-  const isTooLong = text("body").length > MAX_REASON_LENGTH;
-  const [errorText] = [
-    isBlank && has("resolves") && t.sayWhatWasDone,
-    isBlank && isReopening && t.sayWhatIsWrong,
-    isBlank && !hasPhotos && t.textOrPhoto,
-    has("internal") && hasPhotos && t.noInternalPhotos,
-    (isReopening || has("resolves")) &&
-      isTooLong &&
-      t.tooLong({ most: MAX_REASON_LENGTH }),
-  ].filter(Boolean);
-  if (errorText) throw new InputError(errorText);
-}
-
-/**
- * Returns the reply's `isEmergency` flag. If the form has told the user that the staff will be alerted, the flag is
- * set, because the server's own detection alerts only once for each kind of danger on a ticket.
- */
-const readEmergency = async (values: FormValues): Promise<boolean | undefined> =>
-  readEmergencyAnswer(values) ?? ((await isAlarmPromised(values)) || undefined);
-
-/**
- * Posts a comment. An emergency is sent with `keepMerged`, which keeps a duplicate merged if its main ticket already
- * has the same danger. During an upgrade, a node of 1.6.0 may reject that field, so the comment is then sent again
- * without it.
- */
-function postComment(
-  { id }: Ticket,
-  comment: NonNullable<Input<"post", "/tickets/{id}/comments">["body"]>,
-): Promise<unknown> {
-  const post = (body: typeof comment) =>
-    api.post("/tickets/{id}/comments", { path: { id }, body });
-  if (!comment.isEmergency) return post(comment);
-  return post({ ...comment, keepMerged: true }).catch((error: ApiError) => {
-    if (!error.errors?.some(({ path }) => path === "/keepMerged")) throw error;
-    return post(comment);
-  });
-}
 
 export function Composer({
   ticket,
@@ -93,18 +22,15 @@ export function Composer({
   ticket: Ticket;
   isStaff: boolean;
 }): VNode {
-  const path = { id: ticket.id };
   const draft = `ticket/${ticket.id}/comment`;
   const photos = usePhotos(draft);
   const isReporter = usePerson().me.id === ticket.reporterId && !isStaff;
-  // A retry must send the same request as the first attempt. That attempt may already have reopened the ticket or
-  // raised an alarm, so a retry uses the ticket as it was before.
-  const [ticketAtFirstAttempt, setTicketAtFirstAttempt] = useState<Ticket>();
-  const baseTicket = ticketAtFirstAttempt ?? ticket;
-  const { resolve } = useWorkActions(baseTicket);
-  const asksOutcome = isReporter && baseTicket.status === "resolved";
+  const asksOutcome = isReporter && ticket.status === "resolved";
+  const sendReply = useSendReply(ticket, photos, asksOutcome);
+  // After a failure, "Send and resolve" stays for the retry, even if the lost request has resolved the ticket.
+  const [isResolving, setResolving] = useState(false);
 
-  // If the server detects a danger in the sent comment, scroll to the top of the page, where the safety advice appears.
+  // If the sent comment reports a danger, scroll to the top of the page, where a large screen shows the safety advice.
   const hasSent = useRef(false);
   const showsAdvice = useRef(false);
   useEffect(() => {
@@ -112,80 +38,80 @@ export function Composer({
     if (showsAdvice.current) scrollTo(0, 0);
   }, [ticket.danger?.reportedAt]);
 
-  async function sendText(values: FormValues): Promise<unknown> {
-    setTicketAtFirstAttempt(baseTicket);
+  async function send(values: FormValues): Promise<void> {
     hasSent.current = !isStaff;
-    const isFixed = asksOutcome && !reopensTicket(values);
-    const isEmergency = isFixed ? false : await readEmergency(values);
-    const body = values.optional("body") ?? (isEmergency && danger.yes);
-    if (!body) return;
-    if (values.has("resolves")) return resolve(body);
-    if (asksOutcome && !isFixed)
-      return transitionTicket(ticket, { to: "open", reason: body, isEmergency });
-    const visibility = values.has("internal") ? "internal" : "public";
-    return postComment(ticket, { body, visibility, isEmergency });
+    setResolving(values.has("resolves"));
+    await sendReply(values);
+    setResolving(false);
+    showsAdvice.current = values.has("isAlarming");
   }
 
-  async function send(values: FormValues): Promise<void> {
-    validateReply(values, photos.files.length > 0, asksOutcome);
-    const isAlarming = values.has("isAlarming");
-    const trySendText = () =>
-      sendText(values).catch((error: Error) => {
-        if (!isTransientError(error)) setTicketAtFirstAttempt(undefined);
-        throw error;
-      });
-    // Upload the photos first, because the comment notifies the recipients, who should then find the photos. A comment
-    // about a danger is urgent, so it is sent before the photos.
-    if (isAlarming) await trySendText();
-    await photos.uploadAll((file) =>
-      api.post("/tickets/{id}/attachments", { path, file }),
-    );
-    if (!isAlarming) await trySendText();
-    showsAdvice.current = isAlarming;
-    photos.set([]);
-    setTicketAtFirstAttempt(undefined);
+  function showResult(): void {
+    document.querySelector(".timeline-end")?.scrollIntoView({ block: "nearest" });
+    if (showsAdvice.current) scrollTo(0, 0);
   }
 
   const reachesAll = Boolean(ticket.duplicates?.length) || (!isStaff && !isReporter);
+  const canResolve = ticket.status !== "resolved" || isResolving;
   return (
     <Form
       class="composer card"
       draft={draft}
-      submit={common.send}
-      onSubmit={send}
-      onDone={() =>
-        showsAdvice.current
-          ? scrollTo(0, 0)
-          : document.querySelector(".timeline-end")?.scrollIntoView({ block: "nearest" })
+      submit={
+        <>
+          <SendHorizontal aria-hidden="true" />
+          <span class="composer-label">{common.send}</span>
+        </>
       }
+      onSubmit={send}
+      onDone={showResult}
       explain={explain}
       resetsOnSuccess
       extraButtons={
-        <>
-          {isStaff && baseTicket.status !== "resolved" && (
-            <button type="submit" name="resolves" class="btn btn-secondary">
-              {t.sendAndResolve}
-            </button>
-          )}
-          <div class="composer-tools d-flex align-items-center gap-2 me-auto">
-            <PhotoButton photos={photos} />
-            {isStaff ? (
-              <CheckField name="internal" label={t.internal} />
-            ) : (
-              <CheckField name="urgency" value="yes" label={danger.yes} />
+        isStaff ? (
+          <div class="composer-options">
+            <CheckField name="internal" label={t.internal} />
+            {canResolve && (
+              <button
+                type="submit"
+                name="resolves"
+                value="on"
+                class="btn btn-sm btn-secondary"
+              >
+                {t.sendAndResolve}
+              </button>
             )}
           </div>
-        </>
+        ) : (
+          <OutcomeQuestion isShown={asksOutcome} />
+        )
       }
     >
-      {!isStaff && (
-        <ReplyQuestions
-          asksOutcome={asksOutcome}
-          hasPhotos={photos.files.length > 0}
-          hasDanger={baseTicket.danger !== null}
-        />
-      )}
-      <ChosenPhotos photos={photos} />
+      <div class="composer-notes">
+        {!isStaff && (
+          <DangerNotice asksOutcome={asksOutcome} hasDanger={ticket.danger !== null} />
+        )}
+        <ChosenPhotos photos={photos} />
+        {isStaff && <div class="for-note form-text">{t.staffOnly}</div>}
+        {reachesAll && <div class="for-reply form-text">{t.reachesAll}</div>}
+      </div>
+      <div class="composer-row">
+        {!isStaff && <EmergencyToggle />}
+        <PhotoButton photos={photos} />
+        <ReplyField />
+      </div>
+    </Form>
+  );
+}
+
+/**
+ * A text field that grows with its text. The style sheet sizes it by an invisible copy in `data-text`, because Safari
+ * before 26.2 lacks `field-sizing`.
+ */
+function ReplyField(): VNode {
+  const [text, setText] = useState("");
+  return (
+    <div class="reply-field" data-text={text}>
       <textarea
         class="form-control"
         name="body"
@@ -193,12 +119,19 @@ export function Composer({
         placeholder={t.write}
         rows={1}
         maxLength={5_000}
+        onInput={({ currentTarget }) => setText(currentTarget.value)}
       />
-      {isStaff && <div class="for-note form-text">{t.staffOnly}</div>}
-      {reachesAll && <div class="for-reply form-text">{t.reachesAll}</div>}
-    </Form>
+    </div>
   );
 }
+
+const EmergencyToggle = (): VNode => (
+  <label class="emergency btn btn-secondary">
+    <input type="checkbox" name="urgency" value="yes" aria-label={danger.yes} />
+    <TriangleAlert aria-hidden="true" />
+    {danger.emergency}
+  </label>
+);
 
 /**
  * Keeps the checkboxes "emergency" and "nobody is in danger" mutually exclusive. Editing the text also clears "nobody
@@ -215,25 +148,14 @@ function uncheckOtherAnswer(event: Event): void {
   if (box) box.checked = false;
 }
 
-/**
- * The parts of the reply form that depend on the user's input: safety advice if the text describes a danger, and on a
- * resolved ticket the question of whether the problem is back.
- */
-function ReplyQuestions(props: {
-  asksOutcome: boolean;
-  hasPhotos: boolean;
-  hasDanger: boolean;
-}): VNode {
+/** Shows safety advice if the text describes a danger, and says whether the reply will alert the staff. */
+function DangerNotice(props: { asksOutcome: boolean; hasDanger: boolean }): VNode {
   const { asksOutcome } = props;
   const ref = useRef<HTMLDivElement>(null);
-  const { body = "", urgency, outcome } = useTypedValues(ref, uncheckOtherAnswer);
-  const isFixed = asksOutcome && outcome === "fixed" && urgency !== "yes";
-  const { danger: detectedDanger, checkedText } = useDangerCheck(
-    isFixed ? "" : body.trim(),
-  );
+  const { body = "", urgency, reopens } = useTypedValues(ref, uncheckOtherAnswer);
+  const { danger: detectedDanger, checkedText } = useDangerCheck(body.trim());
   const advice = chooseAdvice(detectedDanger, urgency);
-  const isUndecided = asksOutcome && !outcome && urgency !== "yes";
-  const hasInput = [body, outcome, props.hasPhotos].some(Boolean);
+  const isUndecided = asksOutcome && !reopens && urgency !== "yes";
   // If the ticket already has a danger, further comments will probably mention it again. So promise a new alarm only if
   // the user declares an emergency.
   const promisesAlarm = urgency === "yes" || (!urgency && !props.hasDanger);
@@ -246,47 +168,58 @@ function ReplyQuestions(props: {
         )}
         {urgency !== "no" && <input type="hidden" name="isAlarming" />}
       </SafetyAdvice>
-      {promisesAlarm && (
-        <AlarmPromiseField
-          checkedText={advice && checkedText}
-          isProblemBack={outcome === "back"}
-        />
+      {/*
+       * This field holds the text for which the form has promised an alarm, for the final check in `isAlarmPromised`.
+       * On a resolved ticket, a reply gets that check even if no advice was shown, because the server doesn't alert
+       * again for a danger that it already knows.
+       */}
+      {promisesAlarm && (advice || asksOutcome) && (
+        <input type="hidden" name="promise" value={advice ? checkedText : ""} />
       )}
       {/* The checkbox is hidden but still rendered, so that a draft can restore it. */}
       <div hidden={urgency !== "no" && (!detectedDanger || isUndecided)}>
         <CheckField name="urgency" value="no" label={danger.no} />
       </div>
-      {asksOutcome && <OutcomeQuestion isShown={hasInput} isRequired={isUndecided} />}
     </div>
   );
 }
 
-const OutcomeQuestion = (props: { isShown: boolean; isRequired: boolean }): VNode => (
-  <fieldset hidden={!props.isShown}>
-    <legend class="fs-6 fw-semibold mb-1">{t.outcome}</legend>
-    <CheckField
-      type="radio"
-      name="outcome"
-      value="fixed"
-      label={t.fixed}
-      required={props.isShown && props.isRequired}
-    />
-    <CheckField type="radio" name="outcome" value="back" label={t.back} />
-  </fieldset>
-);
-
 /**
- * A hidden field with the text for which the form has promised an alarm. When the reply is sent, `isAlarmPromised` uses
- * it for a final danger check. A reply that reopens the ticket gets that check even if no advice was shown, because the
- * server doesn't alert again for a danger that it already knows.
+ * Asks the reporter of a resolved ticket whether the problem is fixed. Yes closes the ticket at once, with the typed
+ * text. No ticks a hidden checkbox, and the reply then reopens the ticket.
  */
-const AlarmPromiseField = ({
-  checkedText,
-  isProblemBack,
-}: {
-  checkedText: string | null;
-  isProblemBack: boolean;
-}): VNode | null =>
-  checkedText !== null || isProblemBack ? (
-    <input type="hidden" name="promise" value={checkedText ?? ""} />
-  ) : null;
+function OutcomeQuestion({ isShown }: { isShown: boolean }): VNode {
+  const box = useRef<HTMLInputElement>(null);
+  const { reopens, urgency } = useTypedValues(box);
+  function startReopening(): void {
+    if (!box.current?.checked) box.current?.click();
+    box.current?.form?.querySelector("textarea")?.focus();
+  }
+  return (
+    <>
+      <input ref={box} type="checkbox" name="reopens" hidden />
+      {isShown && urgency !== "yes" && (
+        <fieldset class="outcome">
+          <legend class="fs-6 fw-semibold mb-1" aria-live="polite">
+            {reopens ? t.sayWhatIsWrong : t.outcome}
+          </legend>
+          <button
+            type="submit"
+            name="closes"
+            class={`btn ${reopens ? "btn-secondary" : "btn-primary"}`}
+          >
+            {t.fixed}
+          </button>
+          <button
+            type="button"
+            class={`btn btn-secondary ${reopens ? "active" : ""}`}
+            aria-pressed={Boolean(reopens)}
+            onClick={startReopening}
+          >
+            {t.reopen}
+          </button>
+        </fieldset>
+      )}
+    </>
+  );
+}

@@ -43,10 +43,15 @@ function toEntries(entry: HistoryEntry, ticketId: string, isStaff: boolean): Ent
     ({ field, to }) =>
       (isStaff || PUBLIC_FIELDS.includes(field)) &&
       // Leave out the resolution, and fields that a status change has cleared, because the line about the status covers
-      // them.
+      // them. It doesn't cover a visit that was cancelled.
       field !== "resolution" &&
-      !(status && to === null && field !== "mergedInto"),
+      (!status ||
+        to !== null ||
+        field === "mergedInto" ||
+        (field === "visitAt" && status !== "resolved")),
   );
+  // The visit comes last, so that it doesn't separate "Deferred" from "until 1 March".
+  changes.sort((a, b) => Number(a.field === "visitAt") - Number(b.field === "visitAt"));
   const explanation = (isStaff || status) && !isMerge ? (reasonText ?? reason) : null;
   const body =
     (status === "resolved" && findChange("resolution")?.to) || explanation || "";

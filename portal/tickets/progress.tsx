@@ -1,5 +1,5 @@
 /** Shows a ticket's current status, and what happens next. */
-import { CalendarClock, Check } from "lucide-preact";
+import { CalendarClock, Check, ChevronDown } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
@@ -25,6 +25,33 @@ interface Props {
   isStaff: boolean;
 }
 
+/** One line with the status and the next visit. On a small screen, it opens and closes the ticket's details. */
+export function StatusLine(
+  props: Props & { isOpen: boolean; onToggle: () => void },
+): VNode {
+  const { ticket, zone } = props;
+  const providerVisit = useProviderVisit(ticket);
+  const [visitAt] = [ticket.visitAt, providerVisit?.startsAt].filter(Boolean).sort();
+  const { deferUntil, assigneeName: name } = ticket;
+  const text =
+    (visitAt && terms.visit({ when: formatVisit(visitAt, zone) })) ||
+    (deferUntil && t.deferredUntil({ day: formatDay(deferUntil, zone) })) ||
+    (props.isStaff && t.detailsAndActions) ||
+    (name && isRunning(ticket) ? t.takesCare({ name }) : t.details);
+  return (
+    <button
+      type="button"
+      class="status-line"
+      aria-expanded={props.isOpen}
+      onClick={props.onToggle}
+    >
+      <StatusBadge status={ticket.status} />
+      <span class={`text-truncate ${visitAt ? "fw-semibold" : ""}`}>{text}</span>
+      <ChevronDown aria-hidden="true" />
+    </button>
+  );
+}
+
 export function Progress({ ticket, zone, isStaff }: Props): VNode {
   const { status, assigneeId, assigneeName, deferUntil, mergedInto, visitAt } = ticket;
   const isActive = isRunning(ticket);
@@ -45,9 +72,7 @@ export function Progress({ ticket, zone, isStaff }: Props): VNode {
       )}
       {status === "open" && !assigneeName && !isStaff && !visitAt && <div>{t.waits}</div>}
       {visitAt && <VisitLine text={terms.visit({ when: formatVisit(visitAt, zone) })} />}
-      {isActive && (ticket.jobId || mergedInto) && (
-        <ProviderVisit id={ticket.id} zone={zone} />
-      )}
+      <ProviderVisit ticket={ticket} zone={zone} />
       {deferUntil && (
         <strong>{t.deferredUntil({ day: formatDay(deferUntil, zone) })}</strong>
       )}
@@ -116,14 +141,19 @@ const VisitLine = ({ text }: { text: string }): VNode => (
   </div>
 );
 
-function ProviderVisit({
-  id,
-  zone,
-}: {
-  id: string;
-  zone: string | undefined;
-}): VNode | null {
-  const visit = useApi("/tickets/{id}/visit", { path: { id } }).data?.visit;
+/** Returns the visit of the marketplace's provider who works on the ticket or on its main ticket. */
+function useProviderVisit(ticket: Ticket) {
+  const enabled = isRunning(ticket) && Boolean(ticket.jobId || ticket.mergedInto);
+  const { data } = useApi(
+    "/tickets/{id}/visit",
+    { path: { id: ticket.id } },
+    { enabled },
+  );
+  return enabled ? data?.visit : undefined;
+}
+
+function ProviderVisit({ ticket, zone }: Omit<Props, "isStaff">): VNode | null {
+  const visit = useProviderVisit(ticket);
   if (!visit) return null;
   const { name, startsAt, endsAt } = visit;
   const formatEnd =

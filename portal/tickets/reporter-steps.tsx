@@ -1,15 +1,13 @@
-/** The actions of a ticket's reporter: withdrawing the ticket, accepting the resolution, reopening and rating. */
+/** The actions of a ticket's reporter: withdrawing the ticket, and rating the work. */
 import { Star } from "lucide-preact";
 import type { VNode } from "preact";
 import { api, type Ticket } from "../api/api.ts";
 import { useAction } from "../api/hooks.ts";
 import { t as danger } from "../danger/words.ts";
-import { ActionButton } from "../ui/button.tsx";
 import { ErrorAlert } from "../ui/problem.tsx";
 import { showToast } from "../ui/toast.tsx";
-import { startReopening } from "./composer.tsx";
-import { TransitionButton, transitionTicket } from "./step.tsx";
-import { explain, t } from "./words.ts";
+import { TransitionButton } from "./step.tsx";
+import { t } from "./words.ts";
 
 /**
  * Shows the reporter's buttons for the ticket's status. A reporter who is on the staff only gets the rating, because
@@ -22,7 +20,7 @@ export function ReporterSteps({
   ticket: Ticket;
   isStaff: boolean;
 }): VNode {
-  const { status, rating } = ticket;
+  const { status } = ticket;
   return (
     <>
       {status === "open" && !isStaff && (
@@ -34,33 +32,19 @@ export function ReporterSteps({
           help={ticket.danger ? danger.staysOpen : undefined}
         />
       )}
-      {status === "resolved" && !isStaff && (
-        <div class="d-grid d-sm-flex flex-wrap gap-2 mt-3">
-          <ActionButton
-            kind="primary"
-            explain={explain}
-            onClick={() => transitionTicket(ticket, { to: "closed" })}
-          >
-            {t.accept}
-          </ActionButton>
-          <button type="button" class="btn btn-secondary" onClick={startReopening}>
-            {t.reopen}
-          </button>
-        </div>
-      )}
-      {(status === "resolved" || status === "closed") && rating === null && (
-        <RatingButtons id={ticket.id} />
-      )}
+      {status === "resolved" && <RatingButtons ticket={ticket} />}
     </>
   );
 }
 
-function RatingButtons({ id }: { id: string }): VNode {
+export function RatingButtons({ ticket }: { ticket: Ticket }): VNode | null {
+  const { id } = ticket;
   const { run, error } = useAction();
   async function rate(rating: number): Promise<void> {
     await api.post("/tickets/{id}/rating", { path: { id }, body: { rating } });
     showToast(t.thanks);
   }
+  if (ticket.rating !== null) return null;
   return (
     <fieldset class="mt-3 d-print-none">
       <legend class="fs-6">{t.rate}</legend>

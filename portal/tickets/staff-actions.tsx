@@ -10,7 +10,9 @@ import { CheckField, Field, TextArea } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { common } from "../ui/words.ts";
 import {
+  DeferFields,
   MAX_REASON_LENGTH,
+  readDeferFields,
   TransitionButton,
   transitionTicket,
   useWorkActions,
@@ -139,19 +141,14 @@ function FalseAlarmButton({ ticket }: { ticket: Ticket }): VNode {
 /** The buttons for the steps that the staff need less often: handing over to a provider, deferring and cancelling. */
 export function OtherActions({ ticket }: { ticket: Ticket }): VNode {
   const { me } = usePerson();
-  const { id, status, jobId, visitAt } = ticket;
+  const { id, status, jobId } = ticket;
   const isResolved = status === "resolved";
-  // A duplicate can't keep its visit, because deferring separates it from the main ticket to which the visit belongs.
-  const hasOwnVisit = !ticket.mergedInto && Date.parse(visitAt ?? "") > Date.now();
-  async function defer({ text, optional, has }: FormValues): Promise<void> {
-    await transitionTicket(ticket, {
+  const defer = (values: FormValues): Promise<Ticket> =>
+    transitionTicket(ticket, {
+      ...readDeferFields(values),
       to: "deferred",
-      deferUntil: new Date(`${text("until")}T08:00`).toISOString(),
-      reason: optional("reason"),
+      reason: values.optional("reason"),
     });
-    if (has("removes"))
-      await api.patch("/tickets/{id}", { path: { id }, body: { visitAt: null } });
-  }
   return (
     <>
       {installed.marketplace &&
@@ -171,7 +168,7 @@ export function OtherActions({ ticket }: { ticket: Ticket }): VNode {
           explain={explain}
           onSubmit={defer}
         >
-          <Field name="until" label={t.until} type="date" max="9999-12-31" />
+          <DeferFields tickets={[ticket]} />
           <TextArea
             name="reason"
             label={t.reason}
@@ -180,7 +177,6 @@ export function OtherActions({ ticket }: { ticket: Ticket }): VNode {
             maxLength={MAX_REASON_LENGTH}
             optional
           />
-          {hasOwnVisit && <CheckField name="removes" label={t.removeVisit} initial />}
         </DialogButton>
       )}
       {!isResolved && (

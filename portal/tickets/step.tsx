@@ -3,7 +3,7 @@ import { api, type Input, type Ticket } from "../api/api.ts";
 import { t as danger } from "../danger/words.ts";
 import { usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { TextArea } from "../ui/fields.tsx";
+import { CheckField, Field, TextArea } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { explain, t } from "./words.ts";
@@ -57,6 +57,21 @@ export function useWorkActions(ticket: Ticket) {
       }),
   };
 }
+
+/** The fields for deferring tickets. If one of the tickets has a coming visit, they offer to cancel it. */
+export const DeferFields = ({ tickets }: { tickets: Ticket[] }): VNode => (
+  <>
+    <Field name="until" label={t.until} type="date" max="9999-12-31" />
+    {tickets.some(({ visitAt }) => Date.parse(visitAt ?? "") > Date.now()) && (
+      <CheckField name="cancelVisit" label={t.removeVisit} initial />
+    )}
+  </>
+);
+
+export const readDeferFields = ({ text, has }: FormValues): Transition => ({
+  deferUntil: new Date(`${text("until")}T08:00`).toISOString(),
+  cancelVisit: has("cancelVisit") || undefined,
+});
 
 /** A button that asks for a reason, and then changes the ticket's status to `to`. */
 export function TransitionButton(props: {

@@ -2,24 +2,25 @@
 
 import { BellRing } from "lucide-preact";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { Ticket } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { SafetyAdvice } from "../danger/advice.tsx";
 import { EventLink } from "../demo/demo.tsx";
-import { PrintButton, useIsPrinting } from "../print/print.tsx";
+import { PrintButton } from "../print/print.tsx";
 import { usePerson, worksIn } from "../shell/person.ts";
+import { closeOnBack } from "../ui/close-on-back.ts";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, FactList, Page } from "../ui/page.tsx";
 import { Composer } from "./composer.tsx";
 import { Duplicates } from "./duplicates.tsx";
 import { PlaceLink, ReporterLink } from "./links.tsx";
 import { CorrectPlace } from "./place-field.tsx";
-import { Progress } from "./progress.tsx";
-import { ReporterSteps } from "./reporter-steps.tsx";
+import { Progress, StatusLine } from "./progress.tsx";
+import { RatingButtons, ReporterSteps } from "./reporter-steps.tsx";
 import { MainActions, OtherActions } from "./staff-actions.tsx";
 import { categories, hasEnded, terms } from "./terms.tsx";
-import { Timeline } from "./timeline.tsx";
+import { TicketSummary, Timeline } from "./timeline.tsx";
 import { TriageFields } from "./triage-fields.tsx";
 import { t } from "./words.ts";
 
@@ -28,13 +29,21 @@ export default function TicketView({ id }: { id: string }): VNode {
   return <WhenLoaded query={ticket}>{(data) => <TicketPage ticket={data} />}</WhenLoaded>;
 }
 
+/**
+ * On a small screen, the page looks like a messenger. It shows the conversation, and the status line switches to the
+ * progress, the summary and the actions. A large screen shows all of them at once.
+ */
 function TicketPage({ ticket }: { ticket: Ticket }): VNode {
   const { me, buildings } = usePerson();
+  const { status } = ticket;
   const zone = buildings.find(({ id }) => id === ticket.buildingId)?.timeZone;
   const isStaff = worksIn(me, ticket.buildingId);
-  const isReporter = ticket.reporterId === me.id && !ticket.caller;
+  // Staff who record a call for somebody without an account are stored as the reporter, but it is not their problem.
+  const isReporter = ticket.reporterId === me.id && !(ticket.caller && isStaff);
   const parentUrl =
     isReporter || !ticket.jobId ? "/app/tickets" : `/app/jobs/${ticket.jobId}`;
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => (isOpen ? closeOnBack(() => setOpen(false)) : undefined), [isOpen]);
   const sharedProps = { ticket, zone, isStaff };
   return (
     <Page
@@ -43,32 +52,37 @@ function TicketPage({ ticket }: { ticket: Ticket }): VNode {
       back={isStaff ? "/app/desk" : parentUrl}
       wide={isStaff}
     >
-      <div class={`ticket ${isStaff ? "ticket-desk" : ""}`}>
+      <div class={`ticket ${isStaff ? "ticket-desk" : ""} ${isOpen ? "is-open" : ""}`}>
+        <StatusLine {...sharedProps} isOpen={isOpen} onToggle={() => setOpen(!isOpen)} />
         <div class="ticket-side">
           {!isStaff && <ReporterAdvice ticket={ticket} />}
           <Card>
             <Progress {...sharedProps} />
             {isStaff && !hasEnded(ticket) && (
               <div class="steps mt-3 d-print-none">
-                <MainActions key={ticket.status} ticket={ticket} zone={zone} />
+                <MainActions key={status} ticket={ticket} zone={zone} />
               </div>
             )}
             {isReporter && <ReporterSteps ticket={ticket} isStaff={isStaff} />}
           </Card>
           {isStaff && <SafetyAdvice danger={ticket.danger} />}
           {(isStaff || !isReporter) && <Details ticket={ticket} isStaff={isStaff} />}
+          <TicketSummary ticket={ticket} isStaff={isStaff} />
           <Duplicates ticket={ticket} isStaff={isStaff} />
+          <EventLink ticketId={ticket.id} />
         </div>
         <div class="conversation">
           <Timeline {...sharedProps} />
           {hasEnded(ticket) ? (
-            <p class="timeline-event">{t.hasEnded}</p>
+            <div class="ticket-ended text-center">
+              <p class="timeline-event mb-0">{t.hasEnded}</p>
+              {isReporter && status === "closed" && <RatingButtons ticket={ticket} />}
+            </div>
           ) : (
             <Composer ticket={ticket} isStaff={isStaff} />
           )}
         </div>
       </div>
-      <EventLink ticketId={ticket.id} />
     </Page>
   );
 }
@@ -103,14 +117,9 @@ const ReporterAdvice = ({ ticket }: { ticket: Ticket }): VNode => (
   </SafetyAdvice>
 );
 
-/**
- * A card with the reporter's contact details and the staff's less frequent actions. For the staff on a small screen it
- * starts collapsed, so that the conversation is near the top.
- */
+/** A card with the reporter's contact details and the staff's less frequent actions. */
 function Details({ ticket, isStaff }: { ticket: Ticket; isStaff: boolean }): VNode {
   const { caller, reporterContact } = ticket;
-  const [isOpenAtFirst] = useState(!isStaff || matchMedia("(min-width: 1200px)").matches);
-  const isPrinting = useIsPrinting();
   const phone = caller?.phone ?? reporterContact?.phone;
   const email = !caller && reporterContact?.email;
   const reporter = (
@@ -120,11 +129,8 @@ function Details({ ticket, isStaff }: { ticket: Ticket; isStaff: boolean }): VNo
     </>
   );
   return (
-    <details class="card card-body d-block mb-3" open={isOpenAtFirst || isPrinting}>
-      <summary class="fw-semibold d-print-none">
-        {isStaff ? t.detailsAndMore : t.details}
-      </summary>
-      <div class="small mt-2">
+    <Card>
+      <div class="small">
         <FactList
           facts={[
             [t.reporter, reporter],
@@ -147,6 +153,6 @@ function Details({ ticket, isStaff }: { ticket: Ticket; isStaff: boolean }): VNo
           <PrintButton />
         </div>
       </div>
-    </details>
+    </Card>
   );
 }

@@ -52,49 +52,54 @@ export function Timeline({ ticket, zone, isStaff }: Props): VNode {
   const isPrinting = useIsPrinting();
   const olderCount = (entriesQuery.data?.length ?? 0) - VISIBLE_ENTRY_COUNT - 1;
   const hiddenCount = isExpanded || isPrinting || olderCount < 3 ? 0 : olderCount;
-  // Offer no summary if the conversation spans merged tickets. A summary covers only one ticket, because its reporter
-  // may read it, so it would miss the other tickets' comments.
-  const spansSeveralTickets =
-    (isStaff && ticket.mergedInto) ||
-    comments.data?.some(({ ticketId }) => ticketId !== ticket.id);
   return (
     <div class="timeline">
-      {!spansSeveralTickets && (
-        <ThreadSummary type="ticket" id={ticket.id} comments={comments.data} />
-      )}
-      <WhenLoaded query={entriesQuery}>
-        {(entries) => (
-          <div role="log" aria-label={t.history}>
-            {entries.toSpliced(1, hiddenCount).map((entry, index, visible) => (
-              <Fragment key={entry.id}>
-                {index === 1 && hiddenCount > 0 && (
-                  <button
-                    type="button"
-                    class="btn btn-sm btn-secondary w-100 mb-2"
-                    onClick={() => setExpanded(true)}
-                  >
-                    {t.earlier({ count: hiddenCount })}
-                  </button>
-                )}
-                {(index === 0 ||
-                  formatDay(visible[index - 1]?.at ?? "", zone) !==
-                    formatDay(entry.at, zone)) && (
-                  <div class="timeline-day">{formatDay(entry.at, zone)}</div>
-                )}
-                <TimelineEntry
-                  entry={entry}
-                  ticket={ticket}
-                  zone={zone}
-                  isStaff={isStaff}
-                />
-              </Fragment>
-            ))}
-          </div>
-        )}
-      </WhenLoaded>
-      <div class="timeline-end" />
+      <div>
+        <WhenLoaded query={entriesQuery}>
+          {(entries) => (
+            // biome-ignore lint/a11y/noNoninteractiveTabindex: The focus lets the keyboard scroll the conversation.
+            <div role="log" aria-label={t.history} tabIndex={0}>
+              {entries.toSpliced(1, hiddenCount).map((entry, index, visible) => (
+                <Fragment key={entry.id}>
+                  {index === 1 && hiddenCount > 0 && (
+                    <button
+                      type="button"
+                      class="btn btn-sm btn-secondary w-100 mb-2"
+                      onClick={() => setExpanded(true)}
+                    >
+                      {t.earlier({ count: hiddenCount })}
+                    </button>
+                  )}
+                  {(index === 0 ||
+                    formatDay(visible[index - 1]?.at ?? "", zone) !==
+                      formatDay(entry.at, zone)) && (
+                    <div class="timeline-day">{formatDay(entry.at, zone)}</div>
+                  )}
+                  <TimelineEntry
+                    entry={entry}
+                    ticket={ticket}
+                    zone={zone}
+                    isStaff={isStaff}
+                  />
+                </Fragment>
+              ))}
+            </div>
+          )}
+        </WhenLoaded>
+        <div class="timeline-end" />
+      </div>
     </div>
   );
+}
+
+export function TicketSummary({ ticket, isStaff }: Omit<Props, "zone">): VNode | null {
+  const { id, mergedInto } = ticket;
+  const comments = useAllPages("/tickets/{id}/comments", { path: { id } }).data;
+  // Offer no summary if the conversation spans merged tickets. A summary covers only one ticket, because its reporter
+  // may read it, so it would miss the other tickets' comments.
+  if ((isStaff && mergedInto) || comments?.some(({ ticketId }) => ticketId !== id))
+    return null;
+  return <ThreadSummary type="ticket" id={id} comments={comments} />;
 }
 
 function describeChange({ field, from, to }: Change, zone: string | undefined): string {

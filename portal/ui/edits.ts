@@ -102,6 +102,26 @@ export function showEdits(form: HTMLFormElement, edits: Edits): void {
   }
 }
 
+/**
+ * Returns the edits that remain after a submit. If the user has typed on in the meantime, only the sent beginning of
+ * the text is removed. The checkboxes then stay as they are, so that the rest of an internal note stays internal.
+ */
+export function subtractEdits(edits: Edits, sentEdits: Edits): Edits {
+  const remaining: Map<string, Edit> = new Map();
+  let hasTypedOn = false;
+  for (const [key, { value, base }] of edits) {
+    const sentValue = sentEdits.get(key)?.value ?? "";
+    const isText = base === "";
+    const rest =
+      isText && value.startsWith(sentValue)
+        ? value.slice(sentValue.length).trimStart()
+        : value;
+    hasTypedOn ||= isText ? rest !== "" : value !== sentValue;
+    if (rest) remaining.set(key, { value: rest, base });
+  }
+  return hasTypedOn ? remaining : new Map();
+}
+
 export const findConflicts = (form: HTMLFormElement, edits: Edits): Conflict[] =>
   listControls(form).flatMap(([key, control]) => {
     const [edit, storedValue] = [edits.get(key), readDefault(control)];

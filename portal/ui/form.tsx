@@ -47,14 +47,14 @@ export interface FormProps {
    * changes, and the form asks before it overwrites somebody else's change. Save the form with `patchChanges`.
    */
   isEditing?: boolean;
-  /** The text of the submit button. */
-  submit: string;
+  /** The content of the submit button. */
+  submit: ComponentChildren;
   kind?: ButtonKind | undefined;
   /** Sends the values. All displayed data is refetched afterwards. */
   onSubmit: (values: FormValues) => unknown;
   /** Called after a successful submit, once the displayed data has been refetched. */
   onDone?: () => void;
-  /** Whether the form is reset after a successful submit. */
+  /** Whether a successful submit empties the form. What the user has typed during the submit stays. */
   resetsOnSuccess?: boolean;
   explain?: Explanations | undefined;
   /** Buttons to show next to the submit button. */
@@ -91,8 +91,8 @@ export function Form(props: FormProps): VNode {
       await latestProps.current.onSubmit(
         toFormValues(readFormData(form, event.submitter)),
       );
-      if (draft) dropDraft(draft);
-      if (props.resetsOnSuccess) form.reset();
+      if (props.resetsOnSuccess) edits.removeSent(submittedEdits);
+      else if (draft) dropDraft(draft);
     });
     if (!hasSucceeded || !submittedEdits) return;
     edits.markSaved(submittedEdits);
@@ -105,7 +105,7 @@ export function Form(props: FormProps): VNode {
       {props.children}
       {edits.conflicts.length > 0 && !isBusy && <ConflictNotice edits={edits} />}
       <ErrorAlert error={error} explain={props.explain} />
-      <div class="d-flex flex-wrap gap-2">
+      <div class="form-buttons">
         <button
           type="submit"
           class={`btn btn-${props.kind ?? "primary"}`}

@@ -48,10 +48,10 @@ export function Page({
           href={getBackUrl(back)}
           data-back
         >
-          <ChevronLeft /> {common.back}
+          <ChevronLeft /> <span>{common.back}</span>
         </a>
       )}
-      <div class="d-flex flex-wrap align-items-center justify-content-between gap-2 mb-3">
+      <div class="page-head">
         <h1
           class={`h3 mb-0 ${printTitle ? "d-print-none" : ""}`}
           ref={heading}

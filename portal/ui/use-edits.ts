@@ -11,6 +11,7 @@ import {
   findConflicts,
   readEdits,
   showEdits,
+  subtractEdits,
 } from "./edits.ts";
 
 export interface FormEdits {
@@ -19,6 +20,8 @@ export interface FormEdits {
   /** Reads the current edits from the form's fields, saves them as the draft, and returns them. */
   record(): Edits;
   discard(): void;
+  /** Removes what has been sent from the form and from its draft. */
+  removeSent(sentEdits: Edits): void;
   resolve(choice: "mine" | "theirs"): void;
   /**
    * Call it after a successful submit. In a form that edits a record, the submitted fields then show the server's
@@ -81,6 +84,12 @@ export function useEdits(
       keepOnly(() => false);
       // Notify components that keep their own part of the draft, such as attached photos.
       ref.current?.dispatchEvent(new Event("discard"));
+    },
+    removeSent(sentEdits) {
+      // The form may be gone, because the user has left the view. Its draft must still be updated.
+      edits.current = subtractEdits(record(), sentEdits);
+      show(edits.current);
+      if (draft) saveDraft(draft, edits.current);
     },
     resolve(choice) {
       if (choice === "mine" && ref.current) edits.current = readEdits(ref.current);

@@ -20,6 +20,8 @@ const MESSAGE_PARSER = "@formatjs/icu-messageformat-parser";
 const BOOTSTRAP_CSS = fileURLToPath(
   import.meta.resolve("bootstrap/dist/css/bootstrap.min.css"),
 );
+/** The oldest supported browsers. Older ones see a message, which is in `index.html` and `theme.css`. */
+const OLDEST_BROWSERS = ["safari16.4", "ios16.4", "chrome111", "edge111", "firefox121"];
 const ICON_SIZES = [192, 512];
 
 export async function buildPortal(): Promise<void> {
@@ -93,7 +95,10 @@ async function bundle(
     cwd: SOURCE_DIR,
     platform: "browser",
     tsconfig: join(SOURCE_DIR, "tsconfig.json"),
-    transform: { define: { "process.env.NODE_ENV": '"production"', ...constants } },
+    transform: {
+      target: OLDEST_BROWSERS,
+      define: { "process.env.NODE_ENV": '"production"', ...constants },
+    },
     // The parser for ICU messages is left out of the bundle, because the translations are already parsed during the
     // build.
     resolve: {
@@ -118,11 +123,11 @@ async function bundle(
 
 /**
  * Returns the portal's CSS: the rules of Bootstrap that `code` uses, followed by our theme and each feature's
- * `style.css`.
+ * `style*.css`, in alphabetical order.
  */
 async function buildStyleSheet(code: string): Promise<string> {
   const featureSheets = (await readdir(SOURCE_DIR, { recursive: true }))
-    .filter((name) => name.endsWith("/style.css"))
+    .filter((name) => /\/style[\w.-]*\.css$/.test(name) && !name.startsWith("built/"))
     .sort();
   const sheets = [
     BOOTSTRAP_CSS,

@@ -24,7 +24,7 @@ const PICTURES: readonly Picture[] = [
     path: "/",
     press: /^Leaking tap/,
     width: 390,
-    height: 1010,
+    height: 760,
   },
   { name: "ticket", path: "/desk", press: /^Leaking tap/, height: 820 },
   { name: "overview", path: "/overview", height: 820 },

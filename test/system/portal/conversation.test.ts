@@ -10,6 +10,7 @@ import {
   row,
   sees,
   submitDialog,
+  toggleDetails,
 } from "../../support/fixtures/portal-steps.ts";
 import { newStaff } from "../../support/fixtures/product.ts";
 
@@ -42,6 +43,7 @@ describeInChromium("a ticket's conversation", () => {
       await logIn(carl, `/app${path}`),
     ];
     expect(await readStage(resident)).toBe("Received");
+    await toggleDetails(caretaker);
     await button(caretaker, "Set a visit time").click();
     await caretaker.getByLabel("Day and time").fill("2001-03-02T09:00");
     await button(caretaker, "Save").click();
@@ -55,6 +57,7 @@ describeInChromium("a ticket's conversation", () => {
     await caretaker.getByLabel("Cancel the visit").check();
     await submitDialog(caretaker);
     await waitForLogEntry(resident, "Visit cancelled");
+    await toggleDetails(caretaker);
 
     await rest.ok(200, rest.as(manager).patch(path, { priority: "low" }));
     await waitForLogEntry(caretaker, "Priority: Low");
@@ -80,7 +83,7 @@ describeInChromium("a ticket's conversation", () => {
       await button(page, "Defer").click();
       if (keepsVisit) await page.getByLabel("Cancel the visit").uncheck();
       await submitDialog(page, { Until: `${new Date().getFullYear() + 1}-01-01` });
-      await waitForLogEntry(page, keepsVisit ? "until" : "Visit cancelled");
+      await waitForLogEntry(page, keepsVisit ? "until" : /until.*Visit cancelled/);
       expect(await read(path)).toMatchObject({
         status: "deferred",
         visitAt: keepsVisit ? visitAt : null,
@@ -133,13 +136,16 @@ describeInChromium("a ticket's conversation", () => {
     const desk = await logIn(carl, "/app/desk?status=resolved");
     await link(desk, "The door sticks").waitFor();
     await link(desk, "It smells strongly of gas").waitFor();
+    await button(desk, "Select, export, print and more").click();
     await desk.getByLabel("Select all").check();
     await sees(desk, "1 selected");
     await look(desk, "desk-danger-apart");
     await link(desk, "It smells strongly of gas").click();
+    await toggleDetails(desk);
     await button(desk, "False alarm").click();
     await look(desk, "false-alarm");
     await submitDialog(desk);
+    await toggleDetails(desk);
     await waitForLogEntry(desk, "There is no danger.");
     expect(await read(path)).toMatchObject({
       status: "open",
@@ -252,8 +258,10 @@ describeInChromium("during an upgrade from 1.6.0", () => {
     await resident.locator("[name=urgency][value=yes]").check();
     await reply(resident, "Please come now.");
     expect((await read(path)).priority).toBe("urgent");
+    await toggleDetails(caretaker);
     await button(caretaker, "Start work").click();
     await button(caretaker, "Start work").waitFor({ state: "detached" });
+    await toggleDetails(caretaker);
     await reply(caretaker, "The step is fixed.", "Send and resolve");
     expect((await read(path)).status).toBe("resolved");
   });

@@ -12,6 +12,7 @@ import { tickets } from "../../../services/tickets/repository.ts";
 import { setUpMarketplace } from "../../support/fixtures/marketplace.ts";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
+import { toggleDetails } from "../../support/fixtures/portal-steps.ts";
 import { newStaff } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -240,8 +241,10 @@ describeInChromium("everyday work in the portal", () => {
       });
       await market.ok(200, market.accept(manager, quote));
       await market.paid(manager, { quoteId: quote.id });
+      await press(button(page, /Visit: /));
       await sees(page, `${provider.name} comes:`);
       await look(page, "ticket-visit");
+      await toggleDetails(page);
 
       const resolve = () =>
         act(carl, `/tickets/${id}/transitions`, {
@@ -257,10 +260,9 @@ describeInChromium("everyday work in the portal", () => {
       await page.getByRole("log").getByText("Reopened").waitFor();
       await act(carl, `/tickets/${id}/transitions`, { to: "in_progress" });
       await resolve();
+      await press(button(page, "Yes, it is fixed"));
       await press(button(page, "4 of 5 stars"));
       await sees(page, "Rated 4 of 5 stars");
-      await press(button(page, "It is fixed: close the ticket"));
-      await sees(page, "Closed");
       expect(await get(olga, `/tickets/${id}`)).toMatchObject({
         status: "closed",
         rating: 4,
@@ -597,6 +599,7 @@ describeInChromium("everyday work in the portal", () => {
     await link(caretaker, "Die Heizung gluckert").waitFor();
     await look(caretaker, "desk-de");
     await link(caretaker, "Die Heizung gluckert").click();
+    await toggleDetails(caretaker);
     await button(caretaker, "Arbeit beginnen").click();
     await sees(caretaker, "Carl kümmert sich darum.");
     await look(caretaker, "desk-ticket-de");

@@ -7,6 +7,7 @@ import type { Page } from "playwright-core";
 import { PNG } from "#harness/product";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, openBrowser, PHONE } from "../../support/fixtures/portal.ts";
+import { toggleDetails } from "../../support/fixtures/portal-steps.ts";
 import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -21,7 +22,7 @@ await rest.ok(200, rest.as(ann).patch("/users/me", { locale: "de" }));
 const GAS = "Es riecht stark nach Gas";
 const [YES, NO] = ["Das ist ein Notfall", "Niemand ist in Gefahr"];
 const open = (path: string) => logIn(ann, path, { locale: "de" });
-const submit = (page: Page) => page.locator("#content [type=submit]").click();
+const submit = (page: Page) => page.locator("#content [type=submit]").first().click();
 const advice = (page: Page, text: string) =>
   page.getByRole("alert").filter({ hasText: text });
 /** Returns the templates of the manager's notifications about the ticket that the page shows. */
@@ -133,7 +134,7 @@ describeInChromium("tickets, posts and comments that seem to report a danger", (
     return `/tickets/${(await rest.ok(201, rest.as(reporter).post("/tickets", ticket))).body.id}`;
   }
 
-  it("a comment on a resolved ticket asks whether the problem is back, and alerts staff only if it is", async () => {
+  it("a reply about a danger on a resolved ticket alerts staff only if the reporter says that the problem is back", async () => {
     // Uses a new resident, because Ann has reached her daily limit of alerts.
     const eva = await rest.newPerson(admin, "Eva");
     await rest.moveIn(eva, manager, unitId);
@@ -142,29 +143,20 @@ describeInChromium("tickets, posts and comments that seem to report a danger", (
     const resolution = { to: "resolved", resolution: "Dicht.", skipStart: true };
     await rest.ok(200, rest.as(manager).post(`${path}/transitions`, resolution));
     const page = await logIn(eva, `/app${path}`, { locale: "de" });
-    for (const [text, answer, status, alarms] of [
-      [
-        "Danke, der Aufzug bleibt nicht mehr stecken.",
-        "Ja, es ist behoben",
-        "resolved",
-        1,
-      ],
-      [`${GAS}, schon wieder!`, "Nein, es ist wieder da", "open", 2],
-    ]) {
-      await page.locator("[name=body]").fill(text);
-      await page.locator("[name=outcome]:invalid").first().waitFor();
-      await page.getByLabel(answer).check();
-      if (status === "open") await advice(page, "als Notfall gesendet").waitFor();
-      await look(page, `danger-${status}`);
-      await submit(page);
-      await page.getByRole("log").getByText(text).waitFor();
-      await page.locator("#content [type=submit][aria-disabled=false]").waitFor();
-      expect((await rest.as(manager).get(path)).body.status).toBe(status);
-      const notices = await listManagerNotifications(page);
-      expect(notices.filter((template) => template === "danger_alert")).toHaveLength(
-        alarms,
-      );
-    }
+    const countAlarms = async () =>
+      (await listManagerNotifications(page)).filter((name) => name === "danger_alert")
+        .length;
+    await page.locator("[name=body]").fill(`${GAS}, schon wieder!`);
+    await submit(page);
+    await advice(page, "Bitte sagen Sie zuerst").waitFor();
+    await look(page, "danger-resolved");
+    expect(await countAlarms()).toBe(1);
+    await page.getByRole("button", { name: "Es ist nicht behoben" }).click();
+    await advice(page, "als Notfall gesendet").waitFor();
+    await submit(page);
+    await page.getByRole("log").getByText("schon wieder").waitFor();
+    expect((await rest.as(manager).get(path)).body.status).toBe("open");
+    expect(await countAlarms()).toBe(2);
   });
 
   it("reopening a resolved ticket raises no alarm if the author says that nobody is in danger", async () => {
@@ -308,15 +300,20 @@ describeInChromium("tickets, posts and comments that seem to report a danger", (
         alarms,
       );
     }
+    await toggleDetails(page);
     await page.getByRole("button", { name: "Withdraw" }).click();
     await page.getByRole("dialog").locator("[name=reason]").fill("It was the drain.");
     await page.getByRole("dialog").locator("[type=submit]").click();
+    await toggleDetails(page);
     await page.getByRole("log").getByText("Asks to withdraw").waitFor();
     await look(page, "danger-withdrawn");
   });
 
   it("the page scrolls to the safety advice if a comment about a danger was sent before its text was checked", async () => {
-    const page = await open(`/app${await report("Der Wasserhahn tropft")}`);
+    const path = await report("Der Wasserhahn tropft");
+    const page = await logIn(ann, `/app${path}`, {
+      viewport: { width: 1440, height: 500 },
+    });
     await page.route("**/danger-checks", (route) => route.abort());
     await page.locator("[name=body]").fill(GAS);
     await submit(page);

@@ -110,7 +110,7 @@ async function repair(resident: Page, office: Page): Promise<void> {
   // A change of status closes the ticket's open dialog, so the test waits for the change first.
   await button(office, "Start work").waitFor({ state: "detached" });
   await inDialog(office, "Mark as resolved", { "What was done": "A new bulb." });
-  await button(resident, "It is fixed: close the ticket").click();
+  await button(resident, "Yes, it is fixed").click();
   await sees(resident, "Closed");
 }
 

@@ -1,7 +1,7 @@
 /** Tests the summaries of long threads in the portal. */
 import { expect, it } from "@jest/globals";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
-import { look, setUpPortal } from "../../support/fixtures/portal.ts";
+import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 
 const { rest, buildingId, unitId, manager, logIn } = await setUpPortal();
 
@@ -46,7 +46,7 @@ describeInChromium("thread summaries", () => {
       .as(manager)
       .post(`/tickets/${main.id}/merge`, { duplicateIds: [duplicate.id] });
     for (const body of COMMENTS) await create(`/tickets/${main.id}/comments`, { body });
-    const page = await logIn(manager, `/app/tickets/${main.id}`);
+    const page = await logIn(manager, `/app/tickets/${main.id}`, { viewport: DESK });
     const summary = page.getByRole("region", { name: "In short" });
     await summary.waitFor();
     await create(`/tickets/${duplicate.id}/comments`, {
