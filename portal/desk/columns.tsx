@@ -67,6 +67,16 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
           >
             {row.title}
           </a>
+          <div class="d-flex align-items-center gap-1 d-md-none text-body-secondary">
+            <StatusBadge status={row.status} />
+            {row.priority !== "normal" && <PriorityBadge priority={row.priority} />}
+            {isOverdue(row) && <Badge tone="danger">{ticket.overdue}</Badge>}
+            <span class="text-truncate">
+              {terms.numbered({ number: row.number })}
+              {row.duplicates?.[0] && ` +${row.duplicates.length}`} ·{" "}
+              {showsBuilding ? `${row.unitName}, ${row.buildingName}` : row.unitName}
+            </span>
+          </div>
           <div class="d-flex flex-wrap align-items-baseline column-gap-1 small">
             {row.awaitsReply && <ReplyMark />}
             <VisitMark ticket={row} />
@@ -74,15 +84,9 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
           {row.description !== row.title && (
             <div class="d-none d-print-block">{row.description}</div>
           )}
-          <div class="d-flex flex-wrap align-items-center gap-1 d-md-none text-body-secondary">
-            {terms.numbered({ number: row.number })} ·{" "}
-            {showsBuilding ? `${row.unitName}, ${row.buildingName}` : row.unitName}
-            {row.priority !== "normal" && <PriorityBadge priority={row.priority} />}
-            {isOverdue(row) && <Badge tone="danger">{ticket.overdue}</Badge>}
-          </div>
           {!row.danger && <DeniedDangerNote ticket={row} />}
           {row.duplicates?.map((duplicate) => (
-            <div key={duplicate.id} class="small text-body-secondary">
+            <div key={duplicate.id} class="desk-duplicate small text-body-secondary">
               + {describeDuplicate(duplicate)}
               <span class="d-none d-print-inline">: {duplicate.title}</span>
             </div>
@@ -128,6 +132,7 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
     header: ticket.status,
     value: ({ status }) => statuses[status],
     cell: ({ status }) => <StatusBadge status={status} />,
+    wideOnly: true,
   },
   {
     id: "priority",

@@ -3,6 +3,7 @@
  * stays fast with any number of tickets.
  */
 import { keepPreviousData, useQuery } from "@tanstack/preact-query";
+import { EllipsisVertical, Plus } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
@@ -77,23 +78,7 @@ export default function Desk(): VNode {
     query: { buildingId, danger: true, sort: "-priority" },
   }).data?.filter((danger) => page.data?.items.every(({ id }) => id !== danger.id));
   return (
-    <Page
-      title={t.desk}
-      wide
-      actions={
-        isStaff && (
-          <>
-            <a class="btn btn-secondary" href="/app/incidents">
-              {t.incidents}
-            </a>
-            <a class="btn btn-primary" href="/app/desk/new">
-              {t.record}
-            </a>
-            <ScopeSwitch isIncluded={worksIn} />
-          </>
-        )
-      }
-    >
+    <Page title={t.desk} wide actions={<DeskActions />}>
       <Filters />
       {otherDangers?.[0] && <Dangers tickets={otherDangers} />}
       <RejectionList rejections={rejections} />
@@ -151,5 +136,37 @@ export default function Desk(): VNode {
         )}
       </nav>
     </Page>
+  );
+}
+
+/** The buttons beside the title. On a phone, the style sheet hides `desk-tool` and the table's tools until the menu is open. */
+function DeskActions(): VNode {
+  const { isStaff } = usePerson();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      {isStaff && (
+        <a class="desk-record btn btn-primary" href="/app/desk/new">
+          <Plus aria-hidden="true" /> <span>{t.record}</span>
+        </a>
+      )}
+      <button
+        type="button"
+        class={`desk-menu btn btn-secondary p-2 d-md-none ${isOpen ? "active" : ""}`}
+        aria-label={t.tools}
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        <EllipsisVertical aria-hidden="true" />
+      </button>
+      {isStaff && (
+        <div class="desk-tool d-flex flex-wrap gap-2">
+          <a class="btn btn-secondary" href="/app/incidents">
+            {t.incidents}
+          </a>
+          <ScopeSwitch isIncluded={worksIn} />
+        </div>
+      )}
+    </>
   );
 }

@@ -21,6 +21,18 @@ import { t } from "./words.ts";
 type Query = Readonly<Record<string, string | undefined>>;
 export type ListParams = NonNullable<Input<"get", "/tickets">["query"]>;
 
+const FILTER_NAMES = [
+  "status",
+  "priority",
+  "category",
+  "assignee",
+  "unit",
+  "overdue",
+  "replied",
+  "created",
+  "ended",
+];
+
 /**
  * Returns the desk's URL with changed parameters. The cursor is cleared unless `changes` sets it, so that a new filter
  * starts at the first page.
@@ -78,11 +90,10 @@ export function Filters(): VNode {
   const colleagues = staff
     .filter(({ userId }) => userId !== me.id)
     .map(({ userId, displayName }) => [userId, displayName] as const);
-  // On a phone, the select fields are collapsed at first, because they would push the tickets off the screen. They
-  // start expanded if a priority, assignee or category is chosen.
-  const [isExpanded, setExpanded] = useState(
-    Boolean(query.priority ?? query.assignee ?? query.category),
-  );
+  // On a phone, the filters are collapsed at first, because they would push the tickets off the screen. Their button
+  // shows how many are in use.
+  const [isExpanded, setExpanded] = useState(false);
+  const activeCount = FILTER_NAMES.filter((name) => query[name]).length;
   const [text, setText] = useState(query.text ?? "");
   useEffect(() => setText(query.text ?? ""), [query.text]);
   const applyFilters = (changes: Query): void => route(buildDeskUrl(query, changes));
@@ -108,7 +119,7 @@ export function Filters(): VNode {
   const allOption = ["", common.all] as const;
   return (
     <search class="d-grid gap-2 mb-3" aria-label={t.filters}>
-      <div class="d-flex flex-wrap align-items-center column-gap-3 row-gap-2">
+      <div class="d-flex flex-wrap align-items-center gap-2 column-gap-md-3">
         <form
           class="input-group desk-search"
           onSubmit={(event) => {
@@ -134,27 +145,32 @@ export function Filters(): VNode {
             <Search aria-hidden="true" />
           </button>
         </form>
-        {query.unit && renderCheckbox("unit", t.onlyPlace)}
-        {(["created", "ended"] as const).map((name) => {
-          const period = parsePeriod(query[name]);
-          return (
-            period &&
-            renderCheckbox(
-              name,
-              t.onlyPeriod({ name, period: formatPeriod(period, locale()) }),
-            )
-          );
-        })}
-        {renderCheckbox("replied", terms.replied)}
-        {renderCheckbox("overdue", t.onlyOverdue)}
         <button
           type="button"
-          class="btn btn-secondary btn-sm d-md-none"
+          class={`btn btn-secondary d-md-none ${activeCount > 0 ? "active" : ""}`}
           aria-expanded={isExpanded}
           onClick={() => setExpanded(!isExpanded)}
         >
           {t.filters}
+          {activeCount > 0 && ` (${activeCount})`}
         </button>
+        <div
+          class={`desk-checks flex-wrap column-gap-3 row-gap-2 ${isExpanded ? "d-flex" : "d-none d-md-flex"}`}
+        >
+          {query.unit && renderCheckbox("unit", t.onlyPlace)}
+          {(["created", "ended"] as const).map((name) => {
+            const period = parsePeriod(query[name]);
+            return (
+              period &&
+              renderCheckbox(
+                name,
+                t.onlyPeriod({ name, period: formatPeriod(period, locale()) }),
+              )
+            );
+          })}
+          {renderCheckbox("replied", terms.replied)}
+          {renderCheckbox("overdue", t.onlyOverdue)}
+        </div>
       </div>
       <div class={`desk-filters ${isExpanded ? "" : "d-none d-md-grid"}`}>
         {renderSelect("status", ticket.status, [
