@@ -1,6 +1,7 @@
 /**
  * Native form controls with a label. A field is required unless `optional` is set, and `initial` is its default value.
  */
+import { X } from "lucide-preact";
 import type { ComponentChildren, InputHTMLAttributes, VNode } from "preact";
 import { useId } from "preact/hooks";
 import { common } from "./words.ts";
@@ -64,18 +65,46 @@ type InputProps = Omit<
     | "datetime-local";
 };
 
+/** Empties the input before the clicked button, as if the user had done it. */
+function clearInput({ currentTarget }: Event): void {
+  const input = (currentTarget as Element).previousElementSibling as HTMLInputElement;
+  input.value = "";
+  for (const type of ["input", "change"])
+    input.dispatchEvent(new Event(type, { bubbles: true }));
+}
+
 export function Field(props: FieldProps & InputProps): VNode {
-  const { label: _l, help: _h, optional: _o, initial, ...input } = props;
+  const { label: _l, help: _h, optional, initial, ...input } = props;
+  // An iPhone's picker can't empty a date or time: its Reset button restores the default value.
+  const hasClearButton = optional && /date|time|month/.test(props.type ?? "");
   return (
     <WithLabel field={props}>
-      {(control) => (
-        <input
-          class="form-control"
-          defaultValue={initial}
-          {...(input as object)}
-          {...control}
-        />
-      )}
+      {(control) => {
+        const field = (
+          <input
+            class="form-control"
+            defaultValue={initial}
+            {...(input as object)}
+            {...control}
+          />
+        );
+        if (!hasClearButton) return field;
+        return (
+          <div class="input-group flex-nowrap">
+            {field}
+            <button
+              type="button"
+              class="btn btn-secondary px-2 py-0"
+              aria-label={common.clear}
+              aria-controls={control.id}
+              disabled={Boolean(props.disabled || props.readOnly)}
+              onClick={clearInput}
+            >
+              <X aria-hidden="true" />
+            </button>
+          </div>
+        );
+      }}
     </WithLabel>
   );
 }

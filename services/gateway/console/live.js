@@ -40,8 +40,11 @@ export async function followStream(visit, path, listener) {
  */
 async function readStream(pageLeftSignal, path, { hear, refused }) {
   const controller = new AbortController();
-  const signal = AbortSignal.any([pageLeftSignal, controller.signal]);
+  const { signal } = controller;
   const close = () => controller.abort();
+  // `AbortSignal.any` would need Safari 17.4.
+  pageLeftSignal.addEventListener("abort", close, { signal });
+  if (pageLeftSignal.aborted) close();
   document.addEventListener("visibilitychange", close, { signal });
   addEventListener("offline", close, { signal });
   let silenceTimer = setTimeout(close, SILENCE_TIMEOUT_MS);
