@@ -30,6 +30,7 @@ import {
   type TestPlan,
 } from "./suites.ts";
 import type { TestServersFile } from "./test-servers.ts";
+import { ensureWebKit, WEBKIT_TEST } from "./webkit.ts";
 
 const CHANGED_OPTION = /^--changed(?:=(.+))?$/;
 const SHARD_OPTION = /^--shard=(.*)$/;
@@ -64,6 +65,7 @@ run(async () => {
   const printCosts = measureCosts(suiteFlag.slice(2));
   const selection = await selectTests(work.files);
   if (hasSystemTests) await ensureChromium();
+  if (work.files.includes(WEBKIT_TEST)) await ensureWebKit();
   // The test servers are started before anything else runs. Otherwise the fault scenarios would install MongoDB and
   // RabbitMQ a second time, in parallel.
   const results = await withTestServers((servers) =>

@@ -45,6 +45,7 @@ export const PROMOTED_TESTS: readonly string[] = [
   "system/portal/daily",
   "system/portal/paying",
   "system/portal/month",
+  "system/portal/webkit",
   // This test downloads and runs the real language model.
   "system/language-model",
 ].map((name) => `test/${name}.test.ts`);

@@ -142,7 +142,7 @@ describeInChromium("the portal in a browser", () => {
     await page.context().setOffline(name === "Log out");
     await button(second, name).click();
     if (name !== "Log out") await second.locator("dialog [type=submit]").click();
-    await page.waitForFunction("!JSON.stringify(sessionStorage).includes('Private')");
+    await page.waitForFunction(() => !JSON.stringify(sessionStorage).includes("Private"));
     expect(await countStoredDrafts(page)).toBe(0);
     await page.context().setOffline(false);
     await second.reload();
