@@ -268,6 +268,30 @@ describeInChromium("a small phone", () => {
     expect(await field(page).inputValue()).toBe("Half a thought");
   });
 
+  it("a long conversation follows what arrives, also after the resident has scrolled and replied", async () => {
+    const path = await report();
+    const say = (body: string) =>
+      rest.ok(201, rest.as(carl).post(`${path}/comments`, { body }));
+    for (let number = 1; number <= 8; number++) await say(`News ${number}.`);
+    const page = await open(ann, path);
+    async function expectInView(text: string): Promise<void> {
+      const entry = await page.getByRole("log").getByText(text).boundingBox();
+      const { y, height } = await page.locator(".timeline").boundingBox();
+      expect(entry.y).toBeGreaterThan(y);
+      expect(entry.y + entry.height).toBeLessThan(y + height);
+    }
+    await page.getByRole("log").getByText("News 1.").scrollIntoViewIfNeeded();
+    await field(page).fill("Thank you.");
+    await button(page, "Send").click();
+    await waitUntilSent(page);
+    await expectInView("Thank you.");
+    await say("I am on my way.");
+    await expectInView("I am on my way.");
+    await resolve(path);
+    await button(page, "Yes, it is fixed").click();
+    await expectInView("Closed");
+  });
+
   it("an optional time can be cleared with a button, because an iPhone's picker can't", async () => {
     const quietHours = { from: "22:00", to: "07:00" };
     await rest.ok(
