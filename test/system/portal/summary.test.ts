@@ -26,7 +26,7 @@ describeInChromium("thread summaries", () => {
       const { id } = (await rest.ok(201, rest.as(manager).post(`/${kind}`, sent))).body;
       for (const body of COMMENTS)
         await rest.ok(201, rest.as(manager).post(`/${kind}/${id}/comments`, { body }));
-      const page = await logIn(manager, `/app/${kind}/${id}`);
+      const page = await logIn(manager, `/app/${kind}/${id}`, { viewport: DESK });
       const summary = page.getByRole("region", { name: "In short" });
       expect(await summary.textContent()).toMatch(/Garage door.*Wednesday/s);
       await page.locator("textarea[name=body]").fill("Correction: it is <b>Friday</b>.");
