@@ -4,10 +4,8 @@ import { existsSync, readFileSync } from "node:fs";
 import type { TObject } from "typebox";
 import { listCatalogueEvents } from "#backbone/contracts";
 import { deadLetterQueueName, mainQueueName } from "#backbone/operations";
-import type { ActionDef, Contract } from "#shared/contract";
+import type { Contract } from "#shared/contract";
 import { stateDiagram } from "#shared/states";
-import { buildExample } from "../../services/gateway/reference/example.ts";
-import { plainSchema } from "../../services/gateway/reference/json-schema.ts";
 import { buildRoutes } from "../../services/gateway/routes.ts";
 
 export const GENERATED_NOTICE =
@@ -62,14 +60,19 @@ function renderIndex(contracts: Contracts): string {
       ],
       rows,
     ),
-    "Each page ends with a sample call of every action, which you can paste into the REPL (`npm run repl`). If an action checks permissions, add the calling user " +
-      "as a second argument. This example lists the tickets as an administrator:",
-    `\`\`\`\nresidents $ call tickets.list '{}' '{"actor":{"userId":"${exampleId}","sessionId":"repl","roles":[{"role":"admin","buildingId":null}],"memberships":[]}}'\n\`\`\``,
+    REPL_SECTION,
     "",
   ].join("\n\n");
 }
 
-const exampleId = buildExample({ type: "string", format: "uuid" }) as string;
+const REPL_SECTION = `## Calling an action
+
+In the REPL (\`npm run repl\`), \`actions\` lists all actions, and \`call\` calls one. Its first argument holds the parameters, which the domain's \`contract.ts\` declares.
+If the action checks permissions, add the calling user as a second argument. This example lists the open tickets as an administrator:
+
+\`\`\`
+residents $ call tickets.list '{"status":["open"]}' '{"actor":{"userId":"01932b6e-7c00-7000-8000-000000000001","sessionId":"repl","roles":[{"role":"admin","buildingId":null}],"memberships":[]}}'
+\`\`\``;
 
 function renderDomainPage(contract: Contract, contracts: Contracts): string {
   const { service, summary } = contract;
@@ -83,7 +86,6 @@ function renderDomainPage(contract: Contract, contracts: Contracts): string {
     ...renderSection("Published events", renderPublishedEvents(contract, contracts)),
     ...renderSection("Consumed events", renderConsumedEvents(contract, contracts)),
     ...renderSection("REST routes", renderRoutes(contract)),
-    ...renderSection("REPL calls", renderReplCalls(contract)),
     "",
   ].join("\n\n");
 }
@@ -155,38 +157,17 @@ function renderConsumedEvents(
       ? `\n\nThe queue also subscribes to events that no service publishes yet: ${formatCodeList(unpublishedTypes)}.`
       : "";
   const bindings = `The queue \`${mainQueueName(service)}\` subscribes to these event types or patterns: ${formatCodeList(consumes)}.`;
-  return `${bindings}\n\n${renderTable(
-    ["Event", "Published by"],
-    consumedEvents.map(({ type, owner }) => [
-      inlineCode(type),
+  if (consumes.includes("#")) return `${bindings} That pattern matches every event.`;
+  const rows = [...Map.groupBy(consumedEvents, ({ owner }) => owner)].map(
+    ([owner, events]) => [
       `[${owner}](${owner}.md)`,
-    ]),
-  )}${unpublishedNote}`;
+      formatCodeList(events.map(({ type }) => type)),
+    ],
+  );
+  return `${bindings}\n\n${renderTable(["Published by", "Events"], rows)}${unpublishedNote}`;
 }
 
 const renderRoutes = (contract: Contract): string =>
   buildRoutes([contract]).length === 0
     ? ""
     : `The [API reference](../../developers/api.md#${contract.service}) lists this service's routes, and the action that each one calls.`;
-
-/** Returns an example value for each required parameter of an action. */
-export function buildSampleParams({ params }: ActionDef): object {
-  const { required = [] } = params as { required?: readonly string[] };
-  return Object.fromEntries(
-    required.map((name) => [
-      name,
-      buildExample(plainSchema(params.properties[name] as object), name),
-    ]),
-  );
-}
-
-function renderReplCalls({ service, actions }: Contract): string {
-  const lines = Object.entries(actions).map(([name, def]) => {
-    const sample = buildSampleParams(def);
-    const params = Object.keys(sample).length > 0 ? ` '${JSON.stringify(sample)}'` : "";
-    return `residents $ call ${service}.${name}${params}`;
-  });
-  const intro =
-    "Each line calls one action, with sample values for its required parameters. Replace the ids with real ones. Actions that check permissions also need [the calling user](README.md).";
-  return lines.length === 0 ? "" : `${intro}\n\n\`\`\`\n${lines.join("\n")}\n\`\`\``;
-}

@@ -10,10 +10,7 @@ import { renderMetricsPage } from "#shared/metrics/page";
 import { SettingsError } from "#shared/settings/env";
 import { stateDiagram, stateMachine } from "#shared/states";
 import { renderApiPage } from "../../../scripts/docs/api-page.ts";
-import {
-  buildSampleParams,
-  renderDomainPages,
-} from "../../../scripts/docs/domain-page.ts";
+import { renderDomainPages } from "../../../scripts/docs/domain-page.ts";
 import { renderEnvExample } from "../../../scripts/docs/env-example.ts";
 import {
   loadDeclaredErrors,
@@ -166,15 +163,12 @@ describe("docs/contributors/domains", () => {
       expect([name, read(`docs/contributors/domains/${name}`)]).toEqual([name, text]);
   });
 
-  it("the sample calls have valid parameters", () => {
-    const invalidSamples = contracts.flatMap(({ service, actions }) =>
-      Object.entries(actions).flatMap(([name, def]) =>
-        compileCheck(def.params)(buildSampleParams(def)).map(
-          ({ path, message }) => `${service}.${name}${path} ${message}`,
-        ),
-      ),
+  it("the sample call names an existing action, and has valid parameters", () => {
+    const [, service, action, params] = /call (\w+)\.(\w+) '(.+?)'/.exec(
+      pages.get("README.md"),
     );
-    expect(invalidSamples).toEqual([]);
+    const { actions } = contracts.find((contract) => contract.service === service);
+    expect(compileCheck(actions[action].params)(JSON.parse(params))).toEqual([]);
   });
 
   it("a state diagram shows the initial states, all transitions and the final states", () => {
