@@ -13,10 +13,12 @@ import {
   formatAsMarkdown,
   formatAsText,
   getPlotPath,
+  hasPlot,
   labelWithReleases,
   mergeResults,
   type Report,
   type SavedResult,
+  withoutOtherCommit,
 } from "./report.ts";
 import type { BenchResult } from "./summary.ts";
 
@@ -27,14 +29,18 @@ interface OutputPaths {
   results: string;
   /** The folder that gets `performance.md` and its charts. */
   pages: string;
+  /** Whether the page shows the comparison with the commit of `--against`. The results file always has it. */
+  showsOtherCommit: boolean;
 }
 const LAST_RUN_PATHS: OutputPaths = {
   results: ".data/bench/results.json",
   pages: ".data/bench",
+  showsOtherCommit: true,
 };
 const SAVED_PATHS: OutputPaths = {
   results: "proof/bench/results.json",
   pages: "docs/contributors",
+  showsOtherCommit: false,
 };
 
 export class Session {
@@ -151,10 +157,8 @@ export const readSavedResults = (): SavedResult[] => readResults(SAVED_PATHS);
 
 export const writePage = (): void => writeResults(readSavedResults(), SAVED_PATHS);
 
-function writeResults(
-  savedResults: readonly SavedResult[],
-  { results, pages }: OutputPaths,
-): void {
+function writeResults(savedResults: readonly SavedResult[], paths: OutputPaths): void {
+  const { results, pages, showsOtherCommit } = paths;
   const folder = join(ROOT, pages);
   rmSync(join(folder, "performance"), { recursive: true, force: true });
   mkdirSync(join(folder, "performance"), { recursive: true });
@@ -164,9 +168,11 @@ function writeResults(
   );
   // The page is built from the file that was just written, whose figures are rounded. So `--page`, which reads that
   // file, later produces exactly the same page.
-  const saved = readResults({ results, pages });
+  const saved = readResults(paths).map((result) =>
+    showsOtherCommit ? result : withoutOtherCommit(result),
+  );
   writeFileSync(join(folder, "performance.md"), formatAsMarkdown(saved));
-  for (const result of saved)
+  for (const result of saved.filter(hasPlot))
     writeFileSync(join(folder, getPlotPath(result)), plot(labelWithReleases(result)));
 }
 

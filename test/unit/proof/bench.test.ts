@@ -16,6 +16,7 @@ import {
   formatAsText,
   mergeResults,
   type Report,
+  withoutOtherCommit,
 } from "../../../proof/bench/lib/report.ts";
 import { readSavedResults } from "../../../proof/bench/lib/session.ts";
 import {
@@ -210,8 +211,8 @@ describe("benchmark report", () => {
   it("the Markdown page shows figures, ratios, notes, bottlenecks and the machine, but no goals", async () => {
     const text = formatAsMarkdown(mergeResults([], await createReport(), ["B1"]));
     for (const part of [
-      "> The machine was busy.",
-      "mongodb 6.0.5",
+      "The machine was busy.",
+      "MongoDB 6.0.5",
       "|  | rate (events/s) |",
       "| a | 3.00 |",
       "b of a: **10.0** (rounds: 10.0 to 10.0)",
@@ -249,7 +250,10 @@ describe("benchmark report", () => {
       ["B2", true, "def5678"],
       ["B10", false, "abc1234"],
     ]);
-    expect(formatAsMarkdown(next)).toContain("on 2026-01-02, at commit def5678 (B2)");
+    expect(formatAsMarkdown(next).match(/measured on commit \w+/gi)).toEqual([
+      "measured on commit abc1234",
+      "Measured on commit def5678",
+    ]);
   });
 
   it.each([
@@ -271,8 +275,23 @@ describe("benchmark report", () => {
 
   it("the manual's performance page matches the saved results (otherwise run npm run bench -- --page)", () =>
     expect(readFileSync(join(ROOT, "docs/contributors/performance.md"), "utf8")).toBe(
-      formatAsMarkdown(readSavedResults()),
+      formatAsMarkdown(readSavedResults().map(withoutOtherCommit)),
     ));
+
+  it("the manual leaves out the figures of another commit, and a chart with a single bar", async () => {
+    const rounds = [{ "this commit": { rate: 1 }, "79d39ae5": { rate: 2 } }];
+    const goals = ["Rate, relative to the other commit", "Rate"].map((name) => ({
+      name,
+      value: () => 1,
+      atLeast: 1,
+    }));
+    const results = [summarizeRounds({ ...createBench([]), goals }, rounds, [])];
+    const saved = mergeResults([], { ...(await createReport()), results }, ["B1"]);
+    expect(formatAsMarkdown(saved)).toContain("Rate, relative to 1.4.0");
+    const page = formatAsMarkdown(saved.map(withoutOtherCommit));
+    expect(page).toContain("| abc1234 | 1.00 |\n\n- Rate: **1.00**");
+    expect(page).not.toMatch(/1\.4\.0|\.svg/);
+  });
 
   it("the terminal output shows a missed goal", async () => {
     expect(formatAsText(await result())).toContain(

@@ -138,25 +138,14 @@ describe("saved results of the fault suite", () => {
       renderPage(readReport()),
     ));
 
-  it("the page lists the scenarios that ran on a different commit than the rest", () => {
-    const results = savedReport.results.map((result) => ({ ...result, commit: "one" }));
-    const [first] = results;
-    const run = { commit: "two", isWhole: false };
-    expect(renderPage({ ...savedReport, results })).toContain("- all scenarios: one\n");
-    expect(
-      renderPage(mergeRun({ ...savedReport, results }, { results: [first] }, run)),
-    ).toContain(`- ${first.name}: two\n- all other scenarios: one\n`);
-  });
-
-  it("the page shows the release in its summary, and the commit only in the run log", () => {
+  it("the page names the release on which the scenarios ran, and not its commit", () => {
     const results = savedReport.results.map((result) => ({
       ...result,
       commit: "79d39ae5",
     }));
-    const [head, log] = renderPage({ ...savedReport, results }).split("## Run log");
-    expect(head).toContain("passed | 1.4.0 |");
-    expect(head).not.toContain("79d39ae5");
-    expect(log).toContain("79d39ae5");
+    const page = renderPage({ ...savedReport, results });
+    expect(page).toContain("passed | 1.4.0 |");
+    expect(page).not.toContain("79d39ae5");
   });
 
   it("a full run of the mutants replaces the saved mutant results, and keeps the other saved results", () => {
