@@ -55,7 +55,7 @@ describe("RabbitMQ topology", () => {
     });
     const { consumerTag } = await channel.consume(
       "community.dlq",
-      (message) => message && channel.nack(message),
+      (message) => message && channel.reject(message, true),
     );
     await waitFor(
       async () => (await channel.checkQueue(PARKED_QUEUE)).messageCount === 1,

@@ -99,10 +99,7 @@ describe("events that fail permanently", () => {
     };
     await channel.assertQueue(queue, { durable: true, arguments: limits });
     await lab.put(queue, body);
-    await channel.consume(
-      queue,
-      (message) => message && channel.nack(message, false, true),
-    );
+    await channel.consume(queue, (message) => message && channel.reject(message, true));
     const foreign = await lab.letter(`lab:${body.eventId}`);
     // The header names a queue other than the consumer's, so the archiver records no cause.
     expect(foreign.code).toBe("unknown");
