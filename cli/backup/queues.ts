@@ -1,12 +1,10 @@
 /** Checks RabbitMQ for running consumers, and removes messages that are newer than the backup. */
 import { type Channel, type ChannelModel, connect } from "amqplib";
-import type { Db } from "mongodb";
 import {
   buildQueueSpecs,
   claimQueues,
   mainQueueName,
   PARKED_QUEUE,
-  readIdentity,
 } from "#backbone/operations";
 import { loadAmqpTlsFiles, parseAmqpUrls } from "#backbone/support";
 import { parseLogin } from "#shared/node/amqp-login";
@@ -57,18 +55,14 @@ export const findUnreadQueues = (
  */
 export const claimForRestore = (
   amqpUrl: string,
-  relayDb: Db,
+  owner: string,
   takeOver: boolean,
 ): Promise<unknown> =>
   withConnection(amqpUrl, async (connection) => {
     const queues = contracts.flatMap(({ service, consumes }) =>
       consumes.length > 0 ? mainQueueName(service) : [],
     );
-    return claimQueues(connection, {
-      owner: (await readIdentity(relayDb)).name,
-      queues,
-      takeOver,
-    });
+    return claimQueues(connection, { owner, queues, takeOver });
   });
 
 /**

@@ -9,12 +9,14 @@ import {
   type LeaseDoc,
   mainQueueName,
 } from "#backbone/operations";
-import { StartError, warn } from "../terminal/say.ts";
+import type { MongoConnection } from "../servers/connect.ts";
+import { StartError } from "../terminal/say.ts";
 import { findRunningServices } from "./queues.ts";
 
 export interface RestoreTarget {
   client: MongoClient;
   prefix: string;
+  source: MongoConnection["source"];
   amqpUrl: string | undefined;
   services: readonly string[];
 }
@@ -25,19 +27,20 @@ export interface RestoreTarget {
  * @throws StartError if a service is running
  */
 export async function assertServicesStopped(target: RestoreTarget): Promise<void> {
-  const { client, prefix, amqpUrl, services } = target;
+  const { client, prefix, source, amqpUrl, services } = target;
   const runningServices: string[] = [];
-  if (services.includes("relay") && (await isRelayRunning(client, prefix)))
+  // No relay can be using a MongoDB that this command has just started, even if a lock is left.
+  if (
+    source === "given" &&
+    services.includes("relay") &&
+    (await isRelayRunning(client, prefix))
+  )
     runningServices.push("relay");
   // The dead-letter queue is checked too, because a paused service stops consuming its main queue but still consumes
   // its dead letters.
   const queueNamers = [mainQueueName, deadLetterQueueName];
   if (amqpUrl)
     runningServices.push(...(await findRunningServices(amqpUrl, services, queueNamers)));
-  else
-    warn(
-      "AMQP_URL is not set, so only the relay can be detected; make sure that no other node runs these services",
-    );
   if (runningServices.length > 0)
     throw new StartError(
       `Nodes still run ${runningServices.join(", ")}; nothing was restored`,

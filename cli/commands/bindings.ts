@@ -25,7 +25,7 @@ import { readEnv } from "../../services/settings.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { WORK_DIR } from "../installation/folders.ts";
 import { loadIntoEnvironment } from "../installation/load-settings.ts";
-import { readRunFile } from "../installation/run-file.ts";
+import { findRunning, readRunFile } from "../installation/run-file.ts";
 import { createManagementClient, type ManagementClient } from "../teams/management.ts";
 import { run, StartError, say, warn } from "../terminal/say.ts";
 
@@ -111,7 +111,7 @@ function createClients(): { api: ManagementClient; relayDb: Db | undefined } {
   const env = readEnv({ DATA_DIR, DB_PREFIX });
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);
   const runFile = RABBITMQ_ROOT_URL ? undefined : readRunFile(dataDir);
-  const url = MONGO_URL || runFile?.mongoUrl;
+  const url = MONGO_URL || (runFile ?? findRunning(dataDir))?.mongoUrl;
   return {
     api: createManagementClient(process.env, dataDir, URL.parse(runFile?.amqpUrl ?? "")),
     relayDb: url

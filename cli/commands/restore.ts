@@ -10,10 +10,8 @@
  *   --check             only verify the backup
  *   MONGO_URL, AMQP_URL default: the data of `npm start`, which must not be running
  */
-import { rmSync } from "node:fs";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { SetupError } from "#backbone";
 import { VERSION } from "#shared/node/version";
 import { forgetBackupFailure } from "../../services/ops/backups.ts";
 import { readEnv } from "../../services/settings.ts";
@@ -28,18 +26,13 @@ import {
 } from "../backup/manifest.ts";
 import { buildNextSteps } from "../backup/next-steps.ts";
 import { formatBytes } from "../backup/progress.ts";
-import { claimForRestore, emptyQueues } from "../backup/queues.ts";
-import { assertServicesStopped } from "../backup/refuse-running.ts";
 import { type RestoreOptions, restoreServices } from "../backup/restore.ts";
+import { prepareQueues } from "../backup/restore-queues.ts";
 import { verifyFiles } from "../backup/verify.ts";
 import { commandLine, serviceCommand } from "../installation/command-line.ts";
-import { connectToMongo, type MongoConnection } from "../servers/connect.ts";
-import { rabbitFolder } from "../servers/rabbitmq.ts";
+import { connectToMongo } from "../servers/connect.ts";
 import { isLater } from "../servers/versions.ts";
-import { stopLeftovers } from "../system/leftovers.ts";
 import { run, StartError, say } from "../terminal/say.ts";
-
-const RABBIT_STOP_TIMEOUT_MS = 6_000;
 
 run(async () => {
   const {
@@ -87,10 +80,11 @@ async function restore(
       ? []
       : await listNonEmptyServices(target.client, target.prefix);
     const allServices = [...new Set([...request.services, ...existingServices])];
+    const discardMessages = await prepareQueues(target, allServices, !selectedServices);
     const beforeFinish = async (): Promise<void> => {
       if (allServices.includes("ops"))
         await forgetBackupFailure(target.client.db(`${target.prefix}_ops`));
-      if (!selectedServices) await discardQueuedMessages(target, allServices);
+      if (!selectedServices) await discardMessages();
     };
     const options = {
       ...target,
@@ -98,53 +92,11 @@ async function restore(
       services: allServices,
       beforeFinish,
     };
-    if (target.source === "given") await assertServicesStopped(options);
-    if (target.source === "given" && !selectedServices) await assertOwnsQueues(target);
     pauses = await restoreServices(options);
   } finally {
     await target.close();
   }
   printNextSteps(request.manifest, selectedServices, pauses);
-}
-
-async function assertOwnsQueues({
-  amqpUrl,
-  client,
-  prefix,
-}: MongoConnection): Promise<void> {
-  if (!amqpUrl) return;
-  const { TAKE_OVER_QUEUES } = readEnv({
-    TAKE_OVER_QUEUES: process.env.TAKE_OVER_QUEUES,
-  });
-  await claimForRestore(amqpUrl, client.db(`${prefix}_relay`), TAKE_OVER_QUEUES).catch(
-    (error: unknown) => {
-      if (!(error instanceof SetupError)) throw error;
-      throw new StartError(
-        "The queues of AMQP_URL belong to another installation; nothing was restored",
-        "give a copy its own vhost; if it replaces the other installation, set TAKE_OVER_QUEUES=true",
-      );
-    },
-  );
-}
-
-/**
- * Removes the messages that wait in RabbitMQ. They may be about changes that the restore has undone, and would
- * otherwise be handled after the next start.
- */
-async function discardQueuedMessages(
-  { source, amqpUrl, dataDir }: MongoConnection,
-  services: readonly string[],
-): Promise<void> {
-  if (source === "resting") {
-    const folder = rabbitFolder(dataDir);
-    await stopLeftovers(folder, RABBIT_STOP_TIMEOUT_MS);
-    rmSync(folder, { recursive: true, force: true });
-    say(
-      "RabbitMQ starts with empty queues, because its messages were newer than the backup",
-    );
-  } else if (amqpUrl)
-    say(`RabbitMQ: ${await emptyQueues(amqpUrl, services)} messages removed`);
-  else say("AMQP_URL is not set: empty the queues before you start a node");
 }
 
 function printNextSteps(

@@ -32,6 +32,7 @@ import { printIfModelMissing } from "../model/folder.ts";
 import { reportBadSettings } from "../self-check/bad-settings.ts";
 import { type Endpoints, SelfCheck } from "../self-check/self-check.ts";
 import { findChangeStreamProblem } from "../servers/mongo-check.ts";
+import { recordQueueOwner } from "../servers/queue-owner.ts";
 import { type Servers, startServers, stopStartingServers } from "../servers/servers.ts";
 import { updatePrograms } from "../servers/updates.ts";
 import {
@@ -189,7 +190,7 @@ async function supervise(
   ]);
   let stopWatching = async (): Promise<void> => {};
   try {
-    await checkDatabases(servers.mongoUrl, env, plan.flat());
+    await prepareDatabases(servers.mongoUrl, env, plan.flat(), dataDir);
     nodes.start();
     if (process.argv.includes("--watch"))
       stopWatching = reloadOnSave({
@@ -245,18 +246,20 @@ function printMissingFeatures(env: Env, services: string[]): void {
 
 /**
  * Throws if a restore is unfinished, or if the first administrator is needed but can't be created. The nodes check this
- * too, but a failing node would be restarted again and again.
+ * too, but a failing node would be restarted again and again. Then records the owner of the queues.
  */
-async function checkDatabases(
+async function prepareDatabases(
   mongoUrl: string,
   env: Env,
   services: string[],
+  dataDir: string,
 ): Promise<void> {
   const client = new MongoClient(mongoUrl, loadMongoTlsFiles(mongoUrl));
   try {
     await assertNoUnfinishedRestore(client, env.DB_PREFIX);
     if (services.includes("iam"))
       await needsFirstAdmin(client.db(`${env.DB_PREFIX}_iam`), env);
+    await recordQueueOwner(dataDir, client.db(`${env.DB_PREFIX}_relay`));
   } finally {
     await client.close();
   }
@@ -315,7 +318,7 @@ function buildNodeEnv(
     MONGO_URL: servers.mongoUrl,
     AMQP_URL: servers.amqpUrl,
     // The nodes normally refuse RabbitMQ queues that belong to another installation. A RabbitMQ that we start ourselves
-    // serves only this data directory, so that check is turned off. Otherwise a new MongoDB port would make our own
+    // serves only this data directory, so that check is turned off. Otherwise a new MONGO_URL would make our own
     // queues look foreign.
     ...(!process.env.AMQP_URL && { TAKE_OVER_QUEUES: "true" }),
     TRANSPORTER_URL: servers.transporterUrl,

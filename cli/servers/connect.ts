@@ -30,7 +30,7 @@ export interface MongoConnection {
    * started it, and `resting` that Residents is stopped and this command has started it.
    */
   source: "given" | "running" | "resting";
-  /** The RabbitMQ URL for events, or undefined if none is configured. */
+  /** The RabbitMQ URL for events. It is undefined if AMQP_URL is not set and the private RabbitMQ is not running. */
   amqpUrl: string | undefined;
   close(): Promise<void>;
 }
@@ -73,7 +73,8 @@ export async function connectToMongo({
     const client = new MongoClient(url, { appName: "backup", ...loadMongoTlsFiles(url) });
     return { client, prefix, dataDir, source, amqpUrl, close: () => client.close() };
   };
-  if (MONGO_URL) return open(MONGO_URL, "given");
+  if (MONGO_URL)
+    return open(MONGO_URL, "given", AMQP_URL || findRunning(dataDir)?.amqpUrl);
   await waitForServers(dataDir);
   const runFile = findRunning(dataDir);
   if (runFile) return open(runFile.mongoUrl, "running", runFile.amqpUrl);

@@ -23,8 +23,9 @@ export interface Identity {
  * of the stored MongoDB hosts is still in the cluster. Otherwise the database is new or is a copy, and gets a new name.
  * Nothing is written.
  * @param db the relay's database
+ * @param newName the name for a new database or a copy, instead of one that is derived from the hosts
  */
-export async function readIdentity(db: Db): Promise<Identity> {
+export async function readIdentity(db: Db, newName?: string): Promise<Identity> {
   const _id = db.databaseName;
   const { setName, hosts } = await readClusterMembers(db);
   const storedIdentity = await libraryCollection<Identity>(
@@ -40,7 +41,7 @@ export async function readIdentity(db: Db): Promise<Identity> {
     toPrefixedName(db, IDENTITY_COLLECTION),
   ]);
   const hash = createHash("sha256").update(location).digest("hex").slice(0, 8);
-  return { _id, name: storedIdentity?.name ?? `${_id}-${hash}`, hosts };
+  return { _id, name: storedIdentity?.name ?? newName ?? `${_id}-${hash}`, hosts };
 }
 
 export async function saveIdentity(db: Db, { _id, ...fields }: Identity): Promise<void> {

@@ -63,7 +63,7 @@ export { checkHealth, type Health } from "../health/health.ts";
 export { TOO_MANY_FAILURES } from "../health/jobs.ts";
 export { classify, type Problem } from "../health/problem.ts";
 export { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-export { readIdentity } from "../installation/identity.ts";
+export { readIdentity, saveIdentity } from "../installation/identity.ts";
 export { describePause, PAUSES, type PauseDoc } from "../installation/pauses.ts";
 export { readReleases, retireService } from "../installation/record.ts";
 export { hasEverStarted, removeIfUnused } from "../installation/unused-services.ts";

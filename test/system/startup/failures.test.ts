@@ -123,7 +123,7 @@ describe("startup errors", () => {
     const world = await createWorld();
     afterTest(() => world.dispose());
     const { AMQP_URL, DB_PREFIX } = world.env;
-    await claimForRestore(AMQP_URL, world.client.db("original_relay"), false);
+    await claimForRestore(AMQP_URL, "original", false);
     const started = start({ ...serverUrls(), AMQP_URL, DB_PREFIX });
     await expectExitWithRemedy(
       started,

@@ -1,0 +1,94 @@
+/**
+ * Does a restore's work in RabbitMQ, whose messages may be about changes that the restore undoes. MONGO_URL decides how
+ * the installation is recognised, and AMQP_URL which RabbitMQ it uses.
+ */
+import { existsSync, rmSync } from "node:fs";
+import { SetupError } from "#backbone";
+import { readIdentity } from "#backbone/operations";
+import { readEnv } from "../../services/settings.ts";
+import { claimDataDir } from "../installation/run-file.ts";
+import type { MongoConnection } from "../servers/connect.ts";
+import {
+  findPrivateName,
+  ownsPrivateRabbit,
+  savePrivateName,
+} from "../servers/queue-owner.ts";
+import { checkRabbit } from "../servers/rabbit-check.ts";
+import { rabbitFolder } from "../servers/rabbitmq.ts";
+import { stopLeftovers } from "../system/leftovers.ts";
+import { StartError, say, warn } from "../terminal/say.ts";
+import { claimForRestore, emptyQueues } from "./queues.ts";
+import { assertServicesStopped } from "./refuse-running.ts";
+
+const RABBIT_STOP_TIMEOUT_MS = 6_000;
+
+/**
+ * Checks that the services are stopped and, before a full restore, that the queues belong to this installation.
+ * @returns a function that removes the waiting messages
+ * @throws StartError if a check fails
+ */
+export async function prepareQueues(
+  target: MongoConnection,
+  services: readonly string[],
+  isFullRestore: boolean,
+): Promise<() => Promise<void>> {
+  const { client, prefix, dataDir } = target;
+  const relayDb = client.db(`${prefix}_relay`);
+  const hasPrivateMongo = target.source !== "given";
+  const { TAKE_OVER_QUEUES: takeOver } = readEnv({
+    TAKE_OVER_QUEUES: process.env.TAKE_OVER_QUEUES,
+  });
+  const folder = rabbitFolder(dataDir);
+  const usesPrivateRabbit =
+    !process.env.AMQP_URL &&
+    ((takeOver && existsSync(folder)) || (await ownsPrivateRabbit(dataDir, relayDb)));
+  // The private RabbitMQ has a URL only while `start` is running.
+  const amqpUrl = process.env.AMQP_URL || usesPrivateRabbit ? target.amqpUrl : undefined;
+  if (amqpUrl) await checkRabbit(amqpUrl, "AMQP_URL", { waits: false });
+  else if (usesPrivateRabbit) await claimDataDir(dataDir);
+  else if (!hasPrivateMongo)
+    warn(
+      "AMQP_URL is not set, so only the relay can be detected; make sure that no other node runs these services",
+    );
+  await assertServicesStopped({ ...target, amqpUrl, services });
+
+  const owner = hasPrivateMongo
+    ? await findPrivateName(dataDir, relayDb)
+    : (await readIdentity(relayDb)).name;
+  if (amqpUrl && isFullRestore) await assertOwnsQueues(amqpUrl, owner, takeOver);
+  // The name is saved now, because the restore replaces the name in MongoDB with that of the backup's installation.
+  if (hasPrivateMongo) savePrivateName(dataDir, relayDb, owner);
+
+  return async () => {
+    if (amqpUrl)
+      say(`RabbitMQ: ${await emptyQueues(amqpUrl, services)} messages removed`);
+    else if (usesPrivateRabbit) await deletePrivateRabbit(folder);
+    else if (existsSync(folder))
+      warn(
+        `The queues in ${folder} may belong to another installation, and were kept; if this one uses them, delete that folder before you start`,
+      );
+    else say("AMQP_URL is not set: empty the queues before you start a node");
+  };
+}
+
+async function assertOwnsQueues(
+  amqpUrl: string,
+  owner: string,
+  takeOver: boolean,
+): Promise<void> {
+  await claimForRestore(amqpUrl, owner, takeOver).catch((error: unknown) => {
+    if (!(error instanceof SetupError)) throw error;
+    throw new StartError(
+      "The queues of AMQP_URL belong to another installation; nothing was restored",
+      "give a copy its own vhost; if it replaces the other installation, set TAKE_OVER_QUEUES=true",
+    );
+  });
+}
+
+async function deletePrivateRabbit(folder: string): Promise<void> {
+  await stopLeftovers(folder, RABBIT_STOP_TIMEOUT_MS);
+  rmSync(folder, { recursive: true, force: true });
+  say(
+    "RabbitMQ starts with empty queues, because its messages were newer than the backup",
+  );
+}
