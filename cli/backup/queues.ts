@@ -1,7 +1,10 @@
 /** Checks RabbitMQ for running consumers, and removes messages that are newer than the backup. */
+
 import { type Channel, type ChannelModel, connect } from "amqplib";
+import { getField } from "#backbone/basics";
 import {
   buildQueueSpecs,
+  checkQueue,
   claimQueues,
   mainQueueName,
   PARKED_QUEUE,
@@ -26,7 +29,7 @@ export const findRunningServices = (
     for (const service of services)
       for (const queue of queueNamers.map((toQueueName) => toQueueName(service))) {
         const state = await withChannel(connection, (channel) =>
-          channel.checkQueue(queue),
+          checkQueue(channel, queue),
         );
         if (state && state.consumerCount > 0) runningServices.add(service);
       }
@@ -41,7 +44,9 @@ export const findUnreadQueues = (
   withConnection(amqpUrl, async (connection) => {
     const unreadQueues: string[] = [];
     for (const queue of queues) {
-      const state = await withChannel(connection, (channel) => channel.checkQueue(queue));
+      const state = await withChannel(connection, (channel) =>
+        checkQueue(channel, queue),
+      );
       if (state && state.messageCount > 0 && state.consumerCount === 0)
         unreadQueues.push(queue);
     }
@@ -108,7 +113,7 @@ async function withConnection<R>(
   throw lastError;
 }
 
-const NOT_FOUND = /404|NOT.FOUND/;
+const NOT_FOUND = 404;
 
 /**
  * Runs an operation on a queue, and returns undefined if the queue doesn't exist. Each call opens its own channel,
@@ -125,7 +130,7 @@ async function withChannel<R>(
     await channel.close();
     return result;
   } catch (error) {
-    if (error instanceof Error && NOT_FOUND.test(error.message)) return undefined;
+    if (getField(error, "code") === NOT_FOUND) return undefined;
     throw error;
   }
 }

@@ -4,7 +4,7 @@
  */
 import { existsSync, rmSync } from "node:fs";
 import { SetupError } from "#backbone";
-import { readIdentity } from "#backbone/operations";
+import { QueueAccessError, readIdentity } from "#backbone/operations";
 import { readEnv } from "../../services/settings.ts";
 import { claimDataDir } from "../installation/run-file.ts";
 import type { MongoConnection } from "../servers/connect.ts";
@@ -77,7 +77,7 @@ async function assertOwnsQueues(
   takeOver: boolean,
 ): Promise<void> {
   await claimForRestore(amqpUrl, owner, takeOver).catch((error: unknown) => {
-    if (!(error instanceof SetupError)) throw error;
+    if (!(error instanceof SetupError) || error instanceof QueueAccessError) throw error;
     throw new StartError(
       "The queues of AMQP_URL belong to another installation; nothing was restored",
       "give a copy its own vhost; if it replaces the other installation, set TAKE_OVER_QUEUES=true",

@@ -4,9 +4,11 @@
  * declaration with a different argument, so one declaration both sets and checks the marker. Each queue has its own
  * marker, because applications with different services may share a vhost on purpose.
  */
+
 import { messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { getField } from "../util/values/get-field.ts";
+import { checkQueue } from "./check-queue.ts";
 import {
   type ChannelSource,
   ignoreReplyCodes,
@@ -76,11 +78,11 @@ async function markOrTakeOverQueues(
     otherOwners[index] ? { queue, other: otherOwners[index] } : [],
   );
   for (const { queue, other: otherOwner } of contestedQueues) {
+    if (!takeOver) throw createOtherOwnerError(queue, otherOwner, owner);
     const queueInfo = await withTemporaryChannel(source, (channel) =>
-      channel.checkQueue(queue),
+      checkQueue(channel, queue),
     ).catch(ignoreReplyCodes(REPLY_CODE.notFound));
-    if (!takeOver || queueInfo?.consumerCount)
-      throw createOtherOwnerError(queue, otherOwner, owner);
+    if (queueInfo?.consumerCount) throw createOtherOwnerError(queue, otherOwner, owner);
   }
   for (const { queue } of contestedQueues) {
     await withTemporaryChannel(source, (channel) =>

@@ -1,6 +1,8 @@
 /** Reads the number of messages and consumers of queues from RabbitMQ. */
+
 import type { Channel } from "amqplib";
 import { withTimeout } from "../util/time/in-time.ts";
+import { checkQueue } from "./check-queue.ts";
 import type { EventConnection } from "./connection.ts";
 import { BrokerUnavailableError } from "./errors.ts";
 import type { HeldMessages } from "./held-messages.ts";
@@ -64,9 +66,9 @@ async function readDepths(
   const depths: QueueDepth[] = [];
   const readUntilMissingQueue = async (channel: Channel): Promise<void> => {
     for (const name of names.slice(depths.length)) {
-      const queueInfo = await channel
-        .checkQueue(name)
-        .catch(ignoreReplyCodes(REPLY_CODE.notFound));
+      const queueInfo = await checkQueue(channel, name).catch(
+        ignoreReplyCodes(REPLY_CODE.notFound),
+      );
       const { messageCount = null, consumerCount = null } = queueInfo ?? {};
       depths.push({ name, messages: messageCount, consumers: consumerCount });
       if (!queueInfo) return;

@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ServiceBroker } from "moleculer";
 import type { Db } from "mongodb";
+import { QueueAccessError } from "../amqp/check-queue.ts";
 import { queueDepths } from "../amqp/queue-depths.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
@@ -223,7 +224,10 @@ export class ProgressMonitor {
       if (this.#timer && this.#failuresLog.isDue(false))
         this.#logger.warn(`The ${subject} can't be checked (${messageOfError(error)}).`);
       const message = `The ${subject} can't be checked, so a problem there would go unnoticed`;
-      const remedy = "see the log of the active relay";
+      const remedy =
+        error instanceof QueueAccessError
+          ? QueueAccessError.remedy
+          : "see the log of the active relay";
       return [
         { code: "check_failed", subject, message, remedy },
         { uncheckedCodes: CHECKS[subject] },

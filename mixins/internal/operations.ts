@@ -1,6 +1,7 @@
 /** Exports what operators' tools need, such as the names of queues and the schemas of the operators' actions. */
 
 export { type FoundQueue, findStaleTopology, readBindings } from "../amqp/bindings.ts";
+export { checkQueue, QueueAccessError } from "../amqp/check-queue.ts";
 export { closeChannel } from "../amqp/close-channel.ts";
 export { EventConnection } from "../amqp/connection.ts";
 export { decode, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";

@@ -7,7 +7,9 @@
  * held then. Each earlier event must now be in the service's inbox, among its dead letters, or waiting for a retry.
  * Otherwise the event is missing.
  */
+
 import type { Db } from "mongodb";
+import { checkQueue } from "../amqp/check-queue.ts";
 import {
   ignoreReplyCodes,
   REPLY_CODE,
@@ -212,7 +214,7 @@ export class DeliveryCheck {
     for (const queue of queues) {
       const queueInfo = await withTemporaryChannel(
         this.#options.backbone.connection,
-        (channel) => channel.checkQueue(queue),
+        (channel) => checkQueue(channel, queue),
       ).catch(ignoreReplyCodes(REPLY_CODE.notFound));
       if (queueInfo?.messageCount) return false;
     }

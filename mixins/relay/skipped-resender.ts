@@ -6,7 +6,9 @@
  * An event stays marked as skipped in the service's inbox until it is handled. So if the copy reaches the wrong node,
  * the next run sends it again. Each run also checks for events that never reached the service.
  */
+
 import type { Collection, Db, Filter } from "mongodb";
+import { checkQueue } from "../amqp/check-queue.ts";
 import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
 import { matches } from "../consumer/handler.ts";
 import { INBOX, type InboxEntry, RECOVERABLE_FILTER } from "../idempotency/inbox.ts";
@@ -131,7 +133,7 @@ export class SkippedResender {
   async #hasBacklog(queue: string): Promise<boolean> {
     const { messageCount, consumerCount } = await withTemporaryChannel(
       this.#options.backbone.connection,
-      (channel) => channel.checkQueue(queue),
+      (channel) => checkQueue(channel, queue),
     );
     return consumerCount === 0 || messageCount > PAGE_SIZE;
   }

@@ -11,6 +11,7 @@ const channel = () => ({
   on: () => {},
   checkQueue: async (name: string) => {
     if (name === "gone.q") throw Object.assign(new Error("no such queue"), { code: 404 });
+    if (name === "secret.q") throw Object.assign(new Error("refused"), { code: 403 });
     return { messageCount: 2, consumerCount: 1 };
   },
 });
@@ -33,6 +34,14 @@ describe("queueDepths", () => {
     expect(channels).toEqual([]);
     expect(secondChannel.close.mock.callCount()).toBe(1);
   });
+
+  it("names the missing permission if RabbitMQ denies access to a queue", () =>
+    expect(
+      queueDepths(
+        fakeConnection(async () => channel()),
+        ["a.q", "secret.q"],
+      ),
+    ).rejects.toThrow(/denies access to secret\.q\. Remedy: .*read permission/));
 
   it("fails immediately with 503 while RabbitMQ is disconnected, without opening a channel", async () => {
     const createChannel = mock.fn(async () => channel());
