@@ -4,13 +4,13 @@
  */
 
 import type { ChildProcess } from "node:child_process";
-import { mkdirSync } from "node:fs";
+import { mkdirSync, statSync } from "node:fs";
 import { totalmem } from "node:os";
 import { join } from "node:path";
 import { MongoClient, MongoServerError } from "mongodb";
 import { buildFolderMarker, stopLeftovers } from "../system/leftovers.ts";
 import { claimPort, isListening } from "../system/ports.ts";
-import { isAlive, readLastLines, startServer } from "../system/processes.ts";
+import { isAlive, readTail, startServer } from "../system/processes.ts";
 import { SupervisedProcess } from "../system/supervised-process.ts";
 import { waitUntilReady } from "../system/wait-until-ready.ts";
 import { formatElapsed, StartError, say } from "../terminal/say.ts";
@@ -86,6 +86,7 @@ export async function startMongod({
   await stopLeftovers(dbPath, LEFTOVER_STOP_TIMEOUT_MS, "mongod");
   const port = await claimPort(preferredPort);
   const log = join(dataDir, "mongod.log");
+  const logStart = statSync(log, { throwIfNoEntry: false })?.size ?? 0;
   const cacheGb = forTests ? 0.5 : CACHE_GB;
   const login = prepareLogin(dataDir, requiresLogin);
   const spec = { binary, dbPath, port, log, cacheGb, forTests, extra: login?.args ?? [] };
@@ -94,14 +95,20 @@ export async function startMongod({
     launch: () => spawnMongod(spec),
     log,
     ...(onChange && { onChange }),
-    waitUntilReady: (pid) => waitForPrimary(port, pid, log, login),
+    waitUntilReady: (pid) => waitForPrimary(port, pid, log, logStart, login),
   });
   const stop = async (): Promise<void> => {
     await server.stop(SERVER_STOP_TIMEOUT_MS);
     await stopLeftovers(dbPath, SERVER_STOP_TIMEOUT_MS);
   };
   try {
-    await waitForPrimary(port, server.start() ?? throwNotStarted(binary), log, login);
+    await waitForPrimary(
+      port,
+      server.start() ?? throwNotStarted(binary),
+      log,
+      logStart,
+      login,
+    );
     recordSeries(dbPath, version);
   } catch (error) {
     await stop();
@@ -215,10 +222,11 @@ async function waitForPrimary(
   port: number,
   pid: number,
   log: string,
+  logStart: number,
   login?: MongodLogin,
 ): Promise<void> {
   const isReady = await waitUntilReady(READY_TIMEOUT_MS, async () => {
-    if (!isAlive(pid)) throw createCrashError(log);
+    if (!isAlive(pid)) throw createCrashError(log, logStart);
     return (await isListening(port)) && isPrimary(`127.0.0.1:${port}`, login);
   });
   if (!isReady)
@@ -275,14 +283,21 @@ async function ensurePrimary(client: MongoClient, host: string): Promise<boolean
   return hello.isWritablePrimary === true;
 }
 
-function createCrashError(log: string): StartError {
-  const tail = readLastLines(log, 40);
+/**
+ * Explains why mongod has died, from what it has logged after the byte at `logStart`. Informational lines are ignored,
+ * because dozens of them follow the cause, and even a good start mentions `featureCompatibilityVersion`.
+ */
+export function createCrashError(log: string, logStart: number): StartError {
+  const tail = readTail(log, logStart)
+    .split("\n")
+    .filter((line) => !line.includes('"s":"I"'))
+    .join("\n");
   if (/No space left|disk.*full|errno.*28/i.test(tail))
     return new StartError(
       "mongod died: the disk is full",
       "free some space below DATA_DIR, then start again",
     );
-  if (/incompatible|featureCompatibilityVersion/i.test(tail)) {
+  if (/incompatib|featureCompatibilityVersion|unsupported upgrade/i.test(tail)) {
     return new StartError(
       "mongod died: its data was written by another version",
       "set MONGODB_VERSION to the series that wrote it, such as 7.0, or move the data directory away",

@@ -122,9 +122,10 @@ export function readLastLines(file: string, count = 5, maxLineLength = 10_000): 
   }
 }
 
-function readTail(file: string): string {
+/** Returns the end of a file, but nothing before the byte at `start`. */
+export function readTail(file: string, start = 0): string {
   const { size } = statSync(file);
-  const offset = Math.max(0, size - TAIL_BYTES);
+  const offset = Math.max(Math.min(start, size), size - TAIL_BYTES);
   const buffer = Buffer.alloc(size - offset);
   const handle = openSync(file, "r");
   try {
