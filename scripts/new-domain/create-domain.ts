@@ -8,7 +8,7 @@ import {
   renameSync,
   writeFileSync,
 } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { StartError } from "../../cli/terminal/say.ts";
 
 export interface DomainNames {
@@ -17,6 +17,9 @@ export interface DomainNames {
   /** The singular form, such as `parcel`. It is used in the names of events and types. */
   singular: string;
 }
+
+export const getTestPath = ({ plural }: Pick<DomainNames, "plural">): string =>
+  `test/services/${plural}/${plural}.test.ts`;
 
 const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
@@ -84,7 +87,7 @@ export function addDomain(root: string, domain: DomainNames): void {
       `npm run new:domain -- ${plural} <singular>`,
     );
   const folder = join(root, "services", plural);
-  const test = `test/services/${plural}.test.ts`;
+  const test = getTestPath(domain);
   for (const path of [`services/${plural}`, test])
     if (existsSync(join(root, path)))
       throw new StartError(`${path} already exists`, "choose another name");
@@ -95,7 +98,7 @@ export function addDomain(root: string, domain: DomainNames): void {
   );
   for (const name of files)
     editFile(join(folder, name), (text) => replaceTemplateNames(text, domain));
-  mkdirSync(join(root, "test/services"), { recursive: true });
+  mkdirSync(dirname(join(root, test)), { recursive: true });
   renameSync(join(folder, "service-test.ts"), join(root, test));
   editFile(join(root, "services/contracts.ts"), (text) => addToContracts(text, domain));
   for (const [file, edit] of Object.entries(DEPLOYMENT_EDITS))
@@ -112,7 +115,7 @@ export const describeNextSteps = ({
   singular,
 }: DomainNames): string => `services/${plural} works. Now:
   1. Change contract.ts, states.ts and model.ts into what ${plural} shall be; the rest follows the types.
-     Test its rules in test/services/${plural}.test.ts: npm test -- services/${plural}
+     Test its rules in ${getTestPath({ plural })}: npm test -- services/${plural}
   2. npm run docs && npm run contracts:release   references, docs/contributors/domains/${plural}.md, frozen schemas of its events
   3. A row per route in test/support/rows/${plural}.ts (add it to all.ts there), to begin with:
        "${plural}.create": { gets: MEMBER, asks: ({ buildingId }) => ({ buildingId, title: "One" }) },

@@ -5,14 +5,14 @@
 import { execFileSync } from "node:child_process";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { run } from "../../cli/terminal/say.ts";
-import { addDomain, describeNextSteps } from "./create-domain.ts";
+import { addDomain, describeNextSteps, getTestPath } from "./create-domain.ts";
 
 run(async () => {
   const [plural = "", singular = plural.replace(/s$/, "")] = process.argv.slice(2);
   addDomain(ROOT, { plural, singular });
   const changedPaths = [
     `services/${plural}`,
-    `test/services/${plural}.test.ts`,
+    getTestPath({ plural }),
     "services/contracts.ts",
   ];
   execFileSync("node_modules/.bin/biome", ["check", "--write", ...changedPaths], {

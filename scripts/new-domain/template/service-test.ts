@@ -1,8 +1,8 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import schema from "../../services/things/things.service.ts";
-import { newActor, newResident } from "../support/services/actors.ts";
-import { setUpService } from "../support/services/service.ts";
+import schema from "../../../services/things/things.service.ts";
+import { newActor, newResident } from "../../support/services/actors.ts";
+import { setUpService } from "../../support/services/service.ts";
 
 // If the service calls other services, supply their responses here: `setUpService(schema, { answers: { ... } })`.
 const service = await setUpService(schema);

@@ -141,6 +141,7 @@ describe("npm run new:domain", () => {
     expect(readFileSync(join(copy, "docker-compose.yml"), "utf8")).toMatch(
       /SERVICES: "iam,[a-z,]*parcels"/,
     );
+    expect(readdirSync(join(copy, "test/services/parcels"))).toEqual(["parcels.test.ts"]);
     expect(said).toContain('"parcels.create": {');
   });
 
