@@ -44,13 +44,29 @@ export async function stopLeftovers(
 }
 
 /** Returns the data folders that the descendants of these processes are marked as using. */
-export function findDescendantFolders(pids: readonly number[]): string[] {
+export const findDescendantFolders = (pids: readonly number[]): string[] => [
+  ...new Set(findDescendants(pids).flatMap(({ folder }) => folder ?? [])),
+];
+
+/**
+ * Kills all descendants of this process, and the helpers that its servers have detached. It is synchronous, so that it
+ * can run when the process exits.
+ */
+export function killDescendants(): void {
+  const kill = ({ pid }: ProcessInfo): void => void stopProcess(pid, 0, "SIGKILL");
+  // A folder that this process has inherited also marks processes that it has not started.
+  const folders = findDescendantFolders([process.pid]).filter(
+    (folder) => folder !== process.env[FOLDER_VARIABLE],
+  );
+  findDescendants([process.pid]).forEach(kill);
+  folders.flatMap(findProcessesUsing).forEach(kill);
+}
+
+function findDescendants(pids: readonly number[]): ProcessInfo[] {
   const children = Map.groupBy(listProcesses(), ({ parent }) => parent);
   const listDescendants = (pid: number): ProcessInfo[] =>
     (children.get(pid) ?? []).flatMap((child) => [child, ...listDescendants(child.pid)]);
-  return [
-    ...new Set(pids.flatMap(listDescendants).flatMap(({ folder }) => folder ?? [])),
-  ];
+  return pids.flatMap(listDescendants);
 }
 
 /** Returns whether any process is running the program at `path`, or a program inside the folder `path`. */

@@ -15,6 +15,7 @@
 
 import { describeMachine, readCurrentCommit } from "#harness/figures";
 import { startOwnServers } from "#harness/own-servers";
+import { killDescendants } from "../../cli/system/leftovers.ts";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { run } from "../../cli/terminal/say.ts";
 import { backlog } from "./backlog.ts";
@@ -109,6 +110,8 @@ run(async () => {
   const { against = "" } = args;
   const otherName = against && resolveCode(against).name;
   const remark = warnIfBusy();
+  // Ctrl-C does not reach the servers, and the clean-up may time out or be cut short by a second Ctrl-C.
+  process.on("exit", killDescendants);
   const starting = startOwnServers();
   const session = new Session(selectedBenches, args, allBenches);
   onInterrupt(async () => {

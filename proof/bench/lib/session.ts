@@ -137,10 +137,7 @@ export class Session {
       );
     } else say("interrupted; nothing was measured yet");
     // Cleaning up in the middle of a measurement may fail or hang. So errors are ignored, and the wait has a timeout.
-    const tearDown = (async () => {
-      await this.#runner?.close();
-      await runCleanups();
-    })().catch(() => {});
+    const tearDown = Promise.allSettled([this.#runner?.close()]).then(runCleanups);
     await Promise.race([tearDown, delay(TEAR_DOWN_TIMEOUT_MS)]);
   }
 
