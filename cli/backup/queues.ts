@@ -67,6 +67,12 @@ export const claimForRestore = (
     const queues = contracts.flatMap(({ service, consumes }) =>
       consumes.length > 0 ? mainQueueName(service) : [],
     );
+    // The queues that have an owner come first, so that a rejected copy does not become the owner of the others.
+    for (const queue of queues) {
+      const findMark = (channel: Channel) => channel.checkExchange(`${queue}.owner`);
+      if (await withChannel(connection, findMark).catch(() => undefined))
+        await claimQueues(connection, { owner, queues: [queue], takeOver });
+    }
     return claimQueues(connection, { owner, queues, takeOver });
   });
 

@@ -52,12 +52,17 @@ export async function prepareQueues(
     );
   await assertServicesStopped({ ...target, amqpUrl, services });
 
-  const owner = hasPrivateMongo
+  const privateName = hasPrivateMongo
     ? await findPrivateName(dataDir, relayDb)
-    : (await readIdentity(relayDb)).name;
-  if (amqpUrl && isFullRestore) await assertOwnsQueues(amqpUrl, owner, takeOver);
+    : undefined;
+  if (amqpUrl && isFullRestore)
+    await assertOwnsQueues(
+      amqpUrl,
+      privateName ?? (await readIdentity(relayDb)).name,
+      takeOver,
+    );
   // The name is saved now, because the restore replaces the name in MongoDB with that of the backup's installation.
-  if (hasPrivateMongo) savePrivateName(dataDir, relayDb, owner);
+  if (privateName) savePrivateName(dataDir, relayDb, privateName);
 
   return async () => {
     if (amqpUrl)
