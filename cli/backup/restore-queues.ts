@@ -4,6 +4,7 @@
  */
 import { existsSync, rmSync } from "node:fs";
 import { SetupError } from "#backbone";
+import { newId } from "#backbone/basics";
 import { QueueAccessError, readIdentity } from "#backbone/operations";
 import { readEnv } from "../../services/settings.ts";
 import { claimDataDir } from "../installation/run-file.ts";
@@ -52,8 +53,10 @@ export async function prepareQueues(
     );
   await assertServicesStopped({ ...target, amqpUrl, services });
 
+  // A new data directory gets a new name, because the name that MongoDB's address gives may be the original's.
   const privateName = hasPrivateMongo
-    ? await findPrivateName(dataDir, relayDb)
+    ? ((await findPrivateName(dataDir, relayDb)) ??
+      `${relayDb.databaseName}-${newId().slice(-8)}`)
     : undefined;
   if (amqpUrl && isFullRestore)
     await assertOwnsQueues(

@@ -32,7 +32,7 @@ import { printIfModelMissing } from "../model/folder.ts";
 import { reportBadSettings } from "../self-check/bad-settings.ts";
 import { type Endpoints, SelfCheck } from "../self-check/self-check.ts";
 import { findChangeStreamProblem } from "../servers/mongo-check.ts";
-import { recordQueueOwner } from "../servers/queue-owner.ts";
+import { keepPrivateName, recordQueueOwner } from "../servers/queue-owner.ts";
 import { type Servers, startServers, stopStartingServers } from "../servers/servers.ts";
 import { updatePrograms } from "../servers/updates.ts";
 import {
@@ -204,6 +204,10 @@ async function supervise(
       nodes.waitForSetupFailure(),
       stopSignal.promise.then(() => false),
     ]);
+    if (isReady)
+      await withMongo(servers.mongoUrl, (client) =>
+        keepPrivateName(dataDir, client.db(`${env.DB_PREFIX}_relay`)),
+      );
     if (isReady && !hasGateway) {
       console.log(`ready ${nodeUrls[0]}`);
       say("no gateway runs here, so that address has only /health/ready and /metrics");
@@ -248,18 +252,26 @@ function printMissingFeatures(env: Env, services: string[]): void {
  * Throws if a restore is unfinished, or if the first administrator is needed but can't be created. The nodes check this
  * too, but a failing node would be restarted again and again. Then records the owner of the queues.
  */
-async function prepareDatabases(
+const prepareDatabases = (
   mongoUrl: string,
   env: Env,
   services: string[],
   dataDir: string,
-): Promise<void> {
-  const client = new MongoClient(mongoUrl, loadMongoTlsFiles(mongoUrl));
-  try {
+): Promise<void> =>
+  withMongo(mongoUrl, async (client) => {
     await assertNoUnfinishedRestore(client, env.DB_PREFIX);
     if (services.includes("iam"))
       await needsFirstAdmin(client.db(`${env.DB_PREFIX}_iam`), env);
     await recordQueueOwner(dataDir, client.db(`${env.DB_PREFIX}_relay`));
+  });
+
+async function withMongo(
+  mongoUrl: string,
+  work: (client: MongoClient) => Promise<void>,
+): Promise<void> {
+  const client = new MongoClient(mongoUrl, loadMongoTlsFiles(mongoUrl));
+  try {
+    await work(client);
   } finally {
     await client.close();
   }

@@ -1,11 +1,9 @@
 /**
  * Records which installation the queues in RabbitMQ belong to, if one of the servers is private. The library recognises
- * an installation by its MongoDB hosts. That fails for a private MongoDB, whose host is 127.0.0.1 on every machine, and
- * whose port may change. So the data directory identifies such an installation.
+ * an installation by its MongoDB hosts, but a private MongoDB is at 127.0.0.1 on every machine, and its port may change.
+ * So the data directory keeps the name from the first start.
  */
-import { createHash } from "node:crypto";
 import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
-import { hostname } from "node:os";
 import { join } from "node:path";
 import type { Db } from "mongodb";
 import { readIdentity, saveIdentity } from "#backbone/operations";
@@ -19,19 +17,19 @@ const getNameFile = (dataDir: string, relayDb: Db): string =>
   join(dataDir, `${relayDb.databaseName}.owner`);
 
 /**
- * Returns the name with which an installation on a private MongoDB marks its queues. A data directory that was moved
- * keeps its name, but a copy gets a new name if the original still exists. Nothing is written.
+ * Returns the name with which this data directory has marked its queues. A directory that was moved keeps its name.
+ * @returns undefined for a new directory, and for a copy whose original still exists
  */
-export async function findPrivateName(dataDir: string, relayDb: Db): Promise<string> {
-  const path = realpathSync(dataDir);
-  const location = [hostname(), readIfExists("/etc/machine-id"), path].join();
-  const hash = createHash("sha256").update(location).digest("hex").slice(0, 8);
-  const newName = `${relayDb.databaseName}-${hash}`;
+export async function findPrivateName(
+  dataDir: string,
+  relayDb: Db,
+): Promise<string | undefined> {
   const [name, savedPath] = readIfExists(getNameFile(dataDir, relayDb)).split("\n");
   // Releases up to 1.7.0 have stored the name only in MongoDB.
-  if (!name || !savedPath) return (await readIdentity(relayDb, newName)).name;
-  const isCopy = savedPath !== path && existsSync(getNameFile(savedPath, relayDb));
-  return isCopy ? newName : name;
+  if (!name || !savedPath) return (await readIdentity(relayDb, "")).name || undefined;
+  const isCopy =
+    savedPath !== realpathSync(dataDir) && existsSync(getNameFile(savedPath, relayDb));
+  return isCopy ? undefined : name;
 }
 
 export const savePrivateName = (dataDir: string, relayDb: Db, name: string): void =>
@@ -56,11 +54,14 @@ export async function ownsPrivateRabbit(dataDir: string, relayDb: Db): Promise<b
 
 /** Call it before the nodes start. They read the installation's name from MongoDB. */
 export async function recordQueueOwner(dataDir: string, relayDb: Db): Promise<void> {
-  if (!process.env.MONGO_URL) {
-    const name = await findPrivateName(dataDir, relayDb);
-    savePrivateName(dataDir, relayDb, name);
-    await saveIdentity(relayDb, { ...(await readIdentity(relayDb)), name });
-  }
+  const name = !process.env.MONGO_URL && (await findPrivateName(dataDir, relayDb));
+  if (name) await saveIdentity(relayDb, { ...(await readIdentity(relayDb)), name });
   if (process.env.AMQP_URL) rmSync(getRabbitFile(dataDir), { force: true });
   else writeFileSync(getRabbitFile(dataDir), await identifyDatabases(relayDb));
+}
+
+/** Call it when the nodes are ready, so that a start that was rejected as a copy keeps no name. */
+export async function keepPrivateName(dataDir: string, relayDb: Db): Promise<void> {
+  if (!process.env.MONGO_URL)
+    savePrivateName(dataDir, relayDb, (await readIdentity(relayDb)).name);
 }

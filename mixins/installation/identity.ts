@@ -23,7 +23,7 @@ export interface Identity {
  * of the stored MongoDB hosts is still in the cluster. Otherwise the database is new or is a copy, and gets a new name.
  * Nothing is written.
  * @param db the relay's database
- * @param newName the name for a new database or a copy, instead of one that is derived from the hosts
+ * @param newName the name to return for a new database or a copy, instead of one that is derived from the hosts
  */
 export async function readIdentity(db: Db, newName?: string): Promise<Identity> {
   const _id = db.databaseName;

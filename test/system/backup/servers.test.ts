@@ -134,23 +134,23 @@ describe("an installation with a private MongoDB", () => {
   it("keeps the name that release 1.7.0 has stored", async () => {
     const relayDb = newRelayDb();
     const identity = await readIdentity(relayDb);
-    expect(await findPrivateName(newFolder(defer), relayDb)).not.toBe(identity.name);
+    expect(await findPrivateName(newFolder(defer), relayDb)).toBeUndefined();
     await saveIdentity(relayDb, identity);
     expect(await findPrivateName(newFolder(defer), relayDb)).toBe(identity.name);
   });
 
-  it("keeps its name if its data directory is moved or emptied, but a copy gets another name", async () => {
+  it("keeps its name if its data directory is moved, but a copy or a new directory has none", async () => {
     const relayDb = newRelayDb();
     const parent = newFolder(defer);
     const [original, copy, moved] = ["a", "b", "c"].map((name) => join(parent, name));
     mkdirSync(original);
-    const name = await findPrivateName(original, relayDb);
+    const name = "first";
     savePrivateName(original, relayDb, name);
     cpSync(original, copy, { recursive: true });
-    expect(await findPrivateName(copy, relayDb)).not.toBe(name);
+    expect(await findPrivateName(copy, relayDb)).toBeUndefined();
     renameSync(original, moved);
     expect(await findPrivateName(moved, relayDb)).toBe(name);
     mkdirSync(original);
-    expect(await findPrivateName(original, relayDb)).toBe(name);
+    expect(await findPrivateName(original, relayDb)).toBeUndefined();
   });
 });
