@@ -5,6 +5,7 @@
 
 import { join, resolve } from "node:path";
 import { MongoClient } from "mongodb";
+import { readIdentity } from "#backbone/operations";
 import { loadMongoTlsFiles } from "#backbone/support";
 import { loadFirm } from "#shared/firm";
 import { listOmitted } from "#shared/installation/optional-services";
@@ -32,7 +33,7 @@ import { printIfModelMissing } from "../model/folder.ts";
 import { reportBadSettings } from "../self-check/bad-settings.ts";
 import { type Endpoints, SelfCheck } from "../self-check/self-check.ts";
 import { findChangeStreamProblem } from "../servers/mongo-check.ts";
-import { keepPrivateName, recordQueueOwner } from "../servers/queue-owner.ts";
+import { recordQueueOwner, savePrivateName } from "../servers/queue-owner.ts";
 import { type Servers, startServers, stopStartingServers } from "../servers/servers.ts";
 import { updatePrograms } from "../servers/updates.ts";
 import {
@@ -204,10 +205,7 @@ async function supervise(
       nodes.waitForSetupFailure(),
       stopSignal.promise.then(() => false),
     ]);
-    if (isReady)
-      await withMongo(servers.mongoUrl, (client) =>
-        keepPrivateName(dataDir, client.db(`${env.DB_PREFIX}_relay`)),
-      );
+    await keepNameIfReady(isReady, servers.mongoUrl, env, dataDir);
     if (isReady && !hasGateway) {
       console.log(`ready ${nodeUrls[0]}`);
       say("no gateway runs here, so that address has only /health/ready and /metrics");
@@ -264,6 +262,20 @@ const prepareDatabases = (
       await needsFirstAdmin(client.db(`${env.DB_PREFIX}_iam`), env);
     await recordQueueOwner(dataDir, client.db(`${env.DB_PREFIX}_relay`));
   });
+
+/** Saves the installation's name in the data directory. A start that was rejected as a copy keeps no name. */
+async function keepNameIfReady(
+  isReady: boolean,
+  mongoUrl: string,
+  { DB_PREFIX }: Env,
+  dataDir: string,
+): Promise<void> {
+  if (!isReady || process.env.MONGO_URL) return;
+  await withMongo(mongoUrl, async (client) => {
+    const relayDb = client.db(`${DB_PREFIX}_relay`);
+    savePrivateName(dataDir, relayDb, (await readIdentity(relayDb)).name);
+  });
+}
 
 async function withMongo(
   mongoUrl: string,

@@ -59,9 +59,3 @@ export async function recordQueueOwner(dataDir: string, relayDb: Db): Promise<vo
   if (process.env.AMQP_URL) rmSync(getRabbitFile(dataDir), { force: true });
   else writeFileSync(getRabbitFile(dataDir), await identifyDatabases(relayDb));
 }
-
-/** Call it when the nodes are ready, so that a start that was rejected as a copy keeps no name. */
-export async function keepPrivateName(dataDir: string, relayDb: Db): Promise<void> {
-  if (!process.env.MONGO_URL)
-    savePrivateName(dataDir, relayDb, (await readIdentity(relayDb)).name);
-}
