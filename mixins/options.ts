@@ -73,6 +73,11 @@ export interface BackboneOptions {
    */
   ordered?: readonly string[] | undefined;
   /**
+   * Whether transactions outside event handlers delay their awaited inserts, and run their callback again if one fails.
+   * Default: false with `defaults: "1.8"`, and otherwise true.
+   */
+  delayInserts?: boolean | undefined;
+  /**
    * Turns off automatic batching: no transactions share a commit, and every awaited insert is sent immediately. Use it
    * to check whether batching causes a problem. It is slower, and causes more write conflicts under load. Default:
    * false.

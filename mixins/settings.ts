@@ -62,6 +62,7 @@ const RULES: Rules<BackboneOptions> = {
   prefetch: integerBetween(1, 2_000),
   ordered: listRule("a list of service names", (item) => typeof item === "string"),
   defaults: patternRule('the string "1.8" or "1.7"', /^1\.[78]$/),
+  delayInserts: booleanRule,
   plain: booleanRule,
   strict: booleanRule,
   restoreInput: booleanRule,
@@ -156,6 +157,19 @@ function listConflicts(options: BackboneOptions): string[] {
   ].filter((problem) => typeof problem === "string" && problem !== "") as string[];
 }
 
+/** Returns the settings that depend on the option `defaults`. */
+function resolveReleaseDefaults({
+  defaults,
+  delayInserts,
+}: BackboneOptions): Partial<Settings> {
+  const isSafe = defaults === "1.8";
+  return {
+    sendsInserts: delayInserts === undefined ? isSafe : !delayInserts,
+    rejectsUndefinedFilters: isSafe,
+    requiresEntityFields: isSafe,
+  };
+}
+
 /**
  * Validates the options of `backbone()`, and returns them with their defaults.
  * @throws SetupError that names every invalid option
@@ -167,7 +181,6 @@ export function resolveSettings(options: BackboneOptions): Settings {
     throw new SetupError("backbone() has wrong options", problems.join("; and "));
   const { retention = {}, relayOptions: relay = {} } = options;
   const { queuePrefix = "", collectionPrefix = "" } = options;
-  const hasSafeDefaults = options.defaults === "1.8";
   return {
     exchange: options.exchange ?? `${queuePrefix}${EVENTS_EXCHANGE}`,
     queues: queueNames(queuePrefix),
@@ -176,9 +189,7 @@ export function resolveSettings(options: BackboneOptions): Settings {
     retryDelaysSeconds: options.retryDelaysSeconds ?? RETRY_DELAYS_S,
     prefetch: options.prefetch ?? 128,
     ordered: options.ordered ?? [],
-    sendsInserts: hasSafeDefaults,
-    rejectsUndefinedFilters: hasSafeDefaults,
-    requiresEntityFields: hasSafeDefaults,
+    ...resolveReleaseDefaults(options),
     plain: options.plain === true,
     strict: options.strict === true,
     restoreInput: options.restoreInput !== false,

@@ -111,6 +111,7 @@ export const ai = defineContract({
   service: "ai",
   summary: "Moderation, triage and summaries. It advises; people decide.",
   restoreInput: false,
+  delayInserts: false,
   settings,
   metrics,
   processing: {

@@ -140,6 +140,7 @@ export const analytics = defineContract({
   service: "analytics",
   summary: "Event log, daily counts, and the history of every event.",
   restoreInput: false,
+  delayInserts: false,
   settings,
   processing: {
     purpose:

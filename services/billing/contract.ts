@@ -63,6 +63,7 @@ export const billing = defineContract({
   service: "billing",
   summary: "Payments for bookings, jobs and house fees, their refunds, and the ledger.",
   restoreInput: false,
+  delayInserts: false,
   settings,
   metrics,
   processing: {

@@ -73,6 +73,7 @@ export const booking = defineContract({
   service: "booking",
   summary: "Bookable rooms, courts, desks and other resources of a building.",
   restoreInput: false,
+  delayInserts: false,
   processing: {
     purpose: "Residents share rooms and courts.",
     afterDeletion: "The times of their bookings, without a link to the person.",

@@ -28,6 +28,7 @@ export const community = defineContract({
   summary:
     "Posts, comments and messages of a building's residents, and their moderation.",
   restoreInput: false,
+  delayInserts: false,
   processing: {
     purpose: "Neighbours and managers communicate with each other.",
     afterDeletion:

@@ -26,6 +26,7 @@ export const marketplace = defineContract({
   service: "marketplace",
   summary: "Home services: providers, listings, quotes, jobs and reviews.",
   restoreInput: false,
+  delayInserts: false,
   metrics,
   processing: {
     purpose: "Residents hire somebody, agree on the work, and pay.",

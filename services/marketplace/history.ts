@@ -53,7 +53,7 @@ export async function recordRequest(
   tx: Tx<"marketplace">,
   quote: QuoteDoc,
 ): Promise<void> {
-  await history(tx).insertOne(toRequestEntry(quote));
+  history(tx).later.insertOne(toRequestEntry(quote));
 }
 
 /**
@@ -68,7 +68,7 @@ export async function recordHistory(
 ): Promise<void> {
   if (!order.forBuilding) return;
   const doc = { _id: newId(), quoteId: getQuoteId(order), at: tx.now, step, actorId };
-  await history(tx).insertOne(doc);
+  history(tx).later.insertOne(doc);
 }
 
 /** The maximum number of history entries in a response. The newest entries are returned. */

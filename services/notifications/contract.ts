@@ -38,6 +38,7 @@ export const notifications = defineContract({
   service: "notifications",
   summary: "Sends notifications in the app, by e-mail, text message and push.",
   restoreInput: false,
+  delayInserts: false,
   settings,
   metrics,
   processing: {

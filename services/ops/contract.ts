@@ -325,6 +325,7 @@ export const ops = defineContract({
   service: "ops",
   summary: "Operators' access to dead letters, queues, outboxes and the audit log",
   restoreInput: false,
+  delayInserts: false,
   settings,
   metrics,
   schemas: {

@@ -57,6 +57,7 @@ export const relay = defineContract({
   summary:
     "Publishes the outbox rows of all services. One relay is active, others stand by.",
   restoreInput: false,
+  delayInserts: false,
   events: {},
   consumes: [],
   actions: {

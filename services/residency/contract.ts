@@ -54,6 +54,7 @@ export const residency = defineContract({
   service: "residency",
   summary: "Buildings, units and their residents.",
   restoreInput: false,
+  delayInserts: false,
   processing: {
     purpose: "Residents get access to their unit and building.",
     afterDeletion:

@@ -107,6 +107,7 @@ export const search = defineContract({
   service: "search",
   summary: "Full-text search over what the caller may see.",
   restoreInput: false,
+  delayInserts: false,
   settings,
   processing: {
     purpose: "People can search what they may see.",

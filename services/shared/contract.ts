@@ -234,6 +234,11 @@ declare module "#backbone/contracts" {
      * tests then check that they don't.
      */
     readonly restoreInput?: boolean;
+    /**
+     * By default, an awaited insert is delayed, and the transaction's callback runs again if the insert fails. Set this
+     * to `false` if the domain does not rely on that second run, and uses `later` for the inserts that can wait.
+     */
+    readonly delayInserts?: boolean;
   }
 }
 

@@ -64,6 +64,7 @@ export const tickets = defineContract({
   service: "tickets",
   summary: "Maintenance tickets.",
   restoreInput: false,
+  delayInserts: false,
   processing: {
     purpose: "Residents report problems in the building, and staff solve them.",
     afterDeletion:

@@ -68,7 +68,7 @@ async function recordHistory(
   cause: ChangeCause,
 ): Promise<void> {
   const entry = buildHistoryEntry(before, after, cause, tx.now);
-  if (entry) await history(tx).insertOne(entry);
+  if (entry) history(tx).later.insertOne(entry);
 }
 
 export function insertTicket(tx: Tx<"tickets">, ticket: TicketDoc): void {

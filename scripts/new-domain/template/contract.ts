@@ -42,6 +42,7 @@ export const things = defineContract({
   // By default, the library undoes changes to `params` before it retries a transaction. That is turned off to save
   // time, because no transaction here changes `params`. The service tests check this.
   restoreInput: false,
+  delayInserts: false,
   schemas: { Thing: ThingSchema },
   events: {
     "thing.created": event({ ...head, ownerId: Id, title: Type.String() }),

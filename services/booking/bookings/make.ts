@@ -36,7 +36,7 @@ export async function makeBooking(
     ...draft,
     ...(countsForQuota && { quota: await findFreeQuotaKey(tx, resource, draft) }),
   };
-  await bookings(tx).insertOne(booking);
+  bookings(tx).later.insertOne(booking);
   publishCreated(tx, booking, booker.userId);
   await setTimer(tx, booking);
   return booking;

@@ -93,7 +93,7 @@ export async function requestReview<D extends ContentDoc>(
   if (openCase) await overwrite(tx, cases, updateCase(openCase, doc, reasons, tx.now));
   else {
     const createdCase = newCase(newId(), subject, doc, { source, reasons }, tx.now);
-    await cases(tx).insertOne(createdCase);
+    cases(tx).later.insertOne(createdCase);
     publishCase(tx, createdCase);
   }
   const isSerious = shouldHide || doc.flagScore >= AUTO_HIDE_SCORE;

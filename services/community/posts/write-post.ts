@@ -72,7 +72,7 @@ export async function writePost(
   await enforceWritingLimits(tx, writer, post.buildingId, submittedText);
   const files = await attach({ type: "post", id: post._id });
   const storedPost: PostDoc = { ...post, ...(files.length > 0 && { files }) };
-  await posts(tx).insertOne(storedPost);
+  posts(tx).later.insertOne(storedPost);
   await setPostTimer(tx, storedPost);
   if (storedPost.publishAt) return storedPost;
   publishPost(tx, "created", storedPost, userId);

@@ -30,7 +30,7 @@ export async function saveEdit(
     body,
     replacedAt: tx.now,
   };
-  await revisions(tx).insertOne(oldRevision);
+  revisions(tx).later.insertOne(oldRevision);
   await saveContent(tx, contentType, after);
   if (contentType === "comment") await clearPostSummary(tx, after as CommentDoc);
 }

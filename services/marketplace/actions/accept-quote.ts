@@ -45,7 +45,7 @@ export const acceptQuote = implement("marketplace.acceptQuote", async (context) 
     const bookedJob = params.onAccount ? bookOnAccount(job, tx.now) : undefined;
     const after = { ...quote, booked: bookedJob !== undefined };
     await reserveHours(tx, job);
-    await jobs(tx).insertOne(job);
+    jobs(tx).later.insertOne(job);
     await saveQuote(tx, after);
     if (after.forBuilding && !before.forBuilding) await recordRequest(tx, before);
     await recordHistory(tx, after, actor.userId);

@@ -42,7 +42,7 @@ export const createListing = implement(
         status,
         tx.now,
       );
-      await listings(tx).insertOne(listing);
+      listings(tx).later.insertOne(listing);
       publishListing(tx, null, listing);
       return viewListing(listing, actor);
     });

@@ -119,7 +119,7 @@ async function storeQuoteRequest(
         ? 0
         : await findFreeQuoteNumber(tx, actor, quoteParams, listing.providerId);
     const quote = newQuote(id, listing, { ...quoteParams, seat: quoteNumber }, tx.now);
-    await quotes(tx).insertOne(quote);
+    quotes(tx).later.insertOne(quote);
     if (quote.forBuilding) await recordRequest(tx, quote);
     await setQuoteTimer(tx, quote);
     publishRequested(tx, quote);

@@ -73,7 +73,7 @@ export const createDocument = implement("marketplace.createDocument", async (con
     const limit = { collection: documents, per: { providerId }, most: MAX_DOCUMENTS };
     if (!(await canAddWithinLimit(tx, limit)))
       throw new TooManyDocumentsError(MAX_DOCUMENTS);
-    await documents(tx).insertOne(document);
+    documents(tx).later.insertOne(document);
     await documentFiles.store(tx, [{ id: _id, name, content }]);
     await setDocumentTimer(tx, document);
     return viewDocument(document);

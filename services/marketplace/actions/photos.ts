@@ -73,7 +73,7 @@ export const createPhoto = implement("marketplace.createPhoto", async (context) 
       const limit = { collection: photos, per: { listingId }, most: MAX_PHOTOS };
       if (!(await canAddWithinLimit(tx, limit))) throw new TooManyPhotosError(MAX_PHOTOS);
       await checkStorageLimit(tx, photo);
-      await photoCollection.insertOne(photo);
+      photoCollection.later.insertOne(photo);
       return viewPhoto(photo, buildLinks);
     });
   } catch (error) {

@@ -59,7 +59,7 @@ export const recordDirectMailFailure =
     recipientId: string | null = null,
   ): Settle<"notifications"> =>
   async (tx) => {
-    await failures(tx).insertOne({
+    failures(tx).later.insertOne({
       _id: newId(),
       channel: "email",
       what: template,

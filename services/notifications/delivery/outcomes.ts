@@ -85,7 +85,7 @@ export const recordOutcomes: EndTogether<"notifications", DeliveryResult> = asyn
   const failureDocs = docOutcomes.flatMap(({ doc, outcome }) =>
     outcome.status === "failed" ? buildFailureDoc(doc, outcome.reason, tx.now) : [],
   );
-  if (failureDocs.length > 0) await failures(tx).insertMany(failureDocs);
+  if (failureDocs.length > 0) failures(tx).later.insertMany(failureDocs);
   for (const { tx, doc, outcome } of docOutcomes) {
     if (outcome.status === "sent") publishSent(tx, doc);
     if (outcome.status === "failed") publishFailed(tx, doc, outcome.reason);
@@ -175,7 +175,7 @@ export async function disableAddressAndNotify(
     createdAt: tx.now,
     settledAt: tx.now,
   };
-  await notifications(tx).insertOne(doc);
+  notifications(tx).later.insertOne(doc);
   publishSent(tx, doc);
 }
 

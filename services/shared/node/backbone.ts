@@ -135,6 +135,8 @@ export function backboneOptions({ env, registry, clock }: NodeOptions): Backbone
     // `restoreInput` undoes changes to an action's input before a transaction is retried. It stays on unless every
     // contract opts out, because a domain that was written for an earlier release may rely on it.
     restoreInput: contracts.some(({ restoreInput }) => restoreInput !== false),
+    // For the same reason, awaited inserts are sent immediately only if every contract agrees.
+    delayInserts: contracts.some(({ delayInserts }) => delayInserts !== false),
     retention: getRetentionSettings(env),
     // The library's built-in relay (which publishes outbox events to RabbitMQ) is turned off, because this application
     // runs the relay as a service of its own, in `services/relay`.

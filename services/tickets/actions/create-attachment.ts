@@ -50,7 +50,7 @@ export const createAttachment = implement("tickets.createAttachment", async (con
       const limit = { collection: attachments, per: { ticketId }, most: MAX_ATTACHMENTS };
       if (!(await canAddWithinLimit(tx, limit)))
         throw new TooManyAttachmentsError(MAX_ATTACHMENTS);
-      await attachments(tx).insertOne(doc);
+      attachments(tx).later.insertOne(doc);
       if (after.mergedInto || isPhotoReply(after, tx.now))
         await updateAwaitsReply(tx, after, actor);
       return viewAttachment(doc, names, links);

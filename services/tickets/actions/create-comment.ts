@@ -41,7 +41,7 @@ export const createComment = implement("tickets.createComment", async (context) 
       applyComment,
       canWorkOn,
     );
-    await comments(tx).insertOne(doc);
+    comments(tx).later.insertOne(doc);
     const isByStaff = isStaffOf(actor, after.buildingId);
     if (visibility === "public") {
       await publishPublicComment(tx, after, doc, actor);

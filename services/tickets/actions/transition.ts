@@ -70,7 +70,7 @@ async function saveWithdrawalAsComment(
     createdAt: tx.now,
     updatedAt: tx.now,
   };
-  await comments(tx).insertOne(comment);
+  comments(tx).later.insertOne(comment);
   await publishPublicComment(tx, ticket, comment, actor);
   await updateAwaitsReply(tx, ticket, actor);
 }

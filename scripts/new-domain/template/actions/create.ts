@@ -11,7 +11,7 @@ export const create = implement(
     if (!belongsTo(actor, params.buildingId)) throw new NotFoundError("The building");
     const thing = newThing(newId(), params, actor.userId, now);
     return store.inTransaction(async (tx) => {
-      await things(tx).insertOne(thing);
+      things(tx).later.insertOne(thing);
       publishCreated(tx, thing, actor.userId);
       return viewThing(thing);
     });

@@ -43,7 +43,7 @@ export const createFeed = implement(
       const limit = { collection: feeds, per: { userId }, most: MAX_FEEDS_PER_USER };
       if (!(await canAddWithinLimit(tx, limit)))
         throw new TooManyFeedsError(MAX_FEEDS_PER_USER);
-      await feedCollection.insertOne(feed);
+      feedCollection.later.insertOne(feed);
       return { ...viewFeed(feed), ...buildFeedUrls(deps.baseUrl, token) };
     });
   },

@@ -16,7 +16,7 @@ export const createResource = implement(
     return store.inTransaction(async (tx) => {
       const resource = newResource(newId(), rules, { buildingId, timeZone }, tx.now);
       await checkCurrency(tx, resource);
-      await resources(tx).insertOne(resource);
+      resources(tx).later.insertOne(resource);
       publishResource(tx, resource);
       return viewResource(resource);
     });

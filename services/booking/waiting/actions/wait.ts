@@ -35,7 +35,7 @@ export const joinWaiting = implement("booking.joinWaiting", async (context) => {
   try {
     return await store.inTransaction(async (tx) => {
       if (await isFree(tx, resource, span)) throw new SlotFreeError();
-      await waitlist(tx).insertOne(entry);
+      waitlist(tx).later.insertOne(entry);
       await setExpiryTimer(tx, entry);
       await tx.schedule(buildRecheckJob(entry));
       return viewWaitlistEntry(entry);

@@ -52,7 +52,7 @@ export const createFile = implement("community.createFile", async (context) => {
       };
       if (!(await canAddWithinLimit(tx, limit)))
         throw new TooManyFilesError(MAX_UNUSED_FILES);
-      await fileCollection.insertOne(doc);
+      fileCollection.later.insertOne(doc);
       await tx.schedule(buildUnusedFileJob(_id, now));
       const { name, type, bytes } = metadata;
       return {

@@ -61,7 +61,7 @@ export const sendMessage = implement(
         ...draft,
         ...(attachedFiles.length > 0 && { files: attachedFiles }),
       };
-      await messages(tx).insertOne(message);
+      messages(tx).later.insertOne(message);
       await overwrite(
         tx,
         conversations,

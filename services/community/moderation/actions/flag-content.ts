@@ -58,7 +58,7 @@ async function flagContent(
       throw new AlreadyFlaggedError();
     const flaggedContent = { ...content, flagScore: content.flagScore + weight };
     await saveContent(tx, contentType, flaggedContent);
-    await flags(tx).insertOne(flag);
+    flags(tx).later.insertOne(flag);
     publishFlag(tx, flag, reporterId, flaggedContent.flagScore);
     await requestReview(tx, contentType, flaggedContent, {
       source: "flags",

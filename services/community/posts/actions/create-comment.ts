@@ -44,7 +44,7 @@ export const createComment = implement(
           ...comment,
           ...(attachedFiles.length > 0 && { files: attachedFiles }),
         };
-        await comments(tx).insertOne(commentDoc);
+        comments(tx).later.insertOne(commentDoc);
         publishComment(tx, "created", comment, post, userId, people);
         publishMentions(tx, comment, post, userId, notifyIds);
         return viewComment(commentDoc, people, true);

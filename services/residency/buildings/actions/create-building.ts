@@ -27,7 +27,7 @@ export const createBuilding = implement(
       updatedAt: now,
     };
     return store.inTransaction(async (tx) => {
-      await buildings(tx).insertOne(building);
+      buildings(tx).later.insertOne(building);
       const payload = { buildingId: building._id, name, address, timeZone, managerId };
       tx.publish("building.created", payload, {
         aggregateId: building._id,

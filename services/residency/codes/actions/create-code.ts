@@ -10,7 +10,7 @@ export const createCode = implement(
     const unit = await findActiveUnit(store.db, id, actor);
     const { code, doc } = generateCode(unit._id, codeOptions, actor.userId, now);
     return store.inTransaction(async (tx) => {
-      await codes(tx).insertOne(doc);
+      codes(tx).later.insertOne(doc);
       publishCodeCreated(tx, doc, unit.buildingId, actor.userId);
       return {
         id: doc._id,

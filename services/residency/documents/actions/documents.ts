@@ -86,7 +86,7 @@ async function addRevision(
 ) {
   const file = { ...fileInfo, revision };
   const document: RevisionDoc = { _id: id, documentId, ...file, createdAt: tx.now };
-  await revisions(tx).insertOne(document);
+  revisions(tx).later.insertOne(document);
   const needsExtraction = canExtractText(fileInfo);
   if (needsExtraction) await tx.schedule(buildExtractJob({ documentId, fileId: id }));
   return {
@@ -143,7 +143,7 @@ export const createDocument = implement(
         ...fileFields,
         ...versionFields,
       };
-      await collection.insertOne(document);
+      collection.later.insertOne(document);
       publishDocument(tx, document, null, shouldNotify);
       return viewDocument(document, links);
     });

@@ -51,7 +51,7 @@ export const createView = implement(
     };
     const result = await presentView(store.db, view, actor, now);
     return store.inTransaction(async (tx) => {
-      await views(tx).insertOne(view);
+      views(tx).later.insertOne(view);
       return result;
     });
   },

@@ -70,7 +70,7 @@ export const createIncident = implement("tickets.createIncident", async (context
     ...versionFields,
   };
   return store.inTransaction(async (tx) => {
-    await incidents(tx).insertOne(incident);
+    incidents(tx).later.insertOne(incident);
     await linkToIncident(tx, incident, ticketIds, actor.userId);
     tx.publish(
       "incident.created",
