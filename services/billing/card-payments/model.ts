@@ -154,10 +154,15 @@ export interface RefundDoc extends ResourceDoc {
    */
   decidedAt?: Date;
   /**
-   * The id of the original refund, if this refund was split off from it. That happens when a refund in the payment
-   * provider's dashboard covers only a part of an unsent refund.
+   * The id of the original refund, if this refund was split off from it. That happens when other money, such as a
+   * refund in the payment provider's dashboard, covers only a part of an unsent refund.
    */
   splitFrom?: string;
+  /**
+   * The part of a cancellation's pending refund that managers have also asked for by hand, in minor units. Each part
+   * stands in for only one such request.
+   */
+  claimedAmount?: number;
 }
 
 /** A request for payment: who must pay which amount, for what, and until when. */

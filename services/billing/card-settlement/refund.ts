@@ -47,7 +47,7 @@ export const computeRefundableAmount = ({
  * Returns whether an open dispute is withholding the payment's money, which blocks refunds. If the payer's bank has
  * only asked about the payment (an inquiry), no money is withheld, and a refund is still possible.
  */
-const isWithheld = ({ dispute, chargeback }: PaymentDoc): boolean =>
+export const isWithheld = ({ dispute, chargeback }: PaymentDoc): boolean =>
   dispute === "opened" && chargeback?.kind !== "inquiry";
 
 /**

@@ -1,12 +1,11 @@
 /** Updates billing's refunds of a payment to match the refunds that the payment provider reports. */
 import type { Tx } from "#backbone";
-import { newId } from "#backbone/basics";
-import { save } from "#shared/mongo/save";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import { findEarlierRefund, type RemoteRefund } from "../card-payments/provider.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { computeRefundableAmount, recordRefund } from "./refund.ts";
 import { recordRefundOutcome } from "./settle-refund.ts";
+import { loadUnsentRefunds, splitRefund } from "./unpaid-refunds.ts";
 
 /**
  * Updates the status of billing's refunds from the provider's list, and books the refunds that billing doesn't know
@@ -64,10 +63,7 @@ async function bookDashboardRefund(
 ): Promise<void> {
   const payment = await payments(tx).findOne({ _id: paymentId });
   if (!payment) return;
-  const unsentRefunds = await refunds(tx)
-    .find({ paymentId, $or: [{ status: "failed" }, { status: "pending", ref: null }] })
-    .sort({ amount: -1 })
-    .toArray();
+  const unsentRefunds = await loadUnsentRefunds(tx, paymentId);
   // Sort first those of billing's unsent refunds whose whole amount fits into the manual refund.
   unsentRefunds.sort(
     (a, b) =>
@@ -96,7 +92,7 @@ async function bookDashboardRefund(
   for (const [refund, coveredAmount] of coveredAmounts)
     await recordRefundOutcome(
       tx,
-      await splitRefund(tx, refund, coveredAmount),
+      (await splitRefund(tx, refund, coveredAmount))._id,
       remoteRefund,
     );
   if (remainingAmount === 0) return;
@@ -109,33 +105,4 @@ async function bookDashboardRefund(
   };
   const { refund } = await recordRefund(tx, payment, params, "pending");
   await recordRefundOutcome(tx, refund._id, remoteRefund);
-}
-
-/**
- * Splits an unsent refund in two: a new pending refund of `amount`, and the original with the rest. If `amount` is the
- * whole refund, the original is reset to pending instead. No new ledger entry or credit note is needed, because those
- * of the original refund cover both parts.
- * @returns the id of the refund that now has `amount`
- */
-async function splitRefund(
-  tx: Tx<"billing">,
-  refund: RefundDoc,
-  amount: number,
-): Promise<string> {
-  const attempt = refund.attempt + 1;
-  const pendingFields = { status: "pending" as const, ref: null, failure: null, attempt };
-  if (amount === refund.amount)
-    return (await save(tx, refunds, refund, pendingFields))._id;
-  await save(tx, refunds, refund, { amount: refund.amount - amount, attempt });
-  const _id = newId();
-  const key = `${refund.key}/${_id}`;
-  await refunds(tx).insertOne({
-    ...refund,
-    ...pendingFields,
-    _id,
-    key,
-    amount,
-    splitFrom: refund.splitFrom ?? refund._id,
-  });
-  return _id;
 }

@@ -11,7 +11,12 @@ export async function updateFailedRefund(
   before: RefundDoc,
   changes: Pick<RefundDoc, "status"> & Partial<RefundDoc>,
 ): Promise<RefundDoc> {
-  return save(tx, refunds, before, { ...changes, failure: null, ref: null });
+  return save(tx, refunds, before, {
+    ...changes,
+    failure: null,
+    ref: null,
+    claimedAmount: 0,
+  });
 }
 
 /**

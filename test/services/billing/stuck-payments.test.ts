@@ -237,6 +237,48 @@ it.each([
 );
 
 it.each([
+  ["pending", "600 cancellation", ["600 pending"]],
+  ["pending", "200 cancellation", ["600 pending"]],
+  ["pending", "800 cancellation", ["200 pending", "600 pending"]],
+  ["pending", "400 cancellation, 400 cancellation", ["200 pending", "600 pending"]],
+  ["failed", "600 cancellation", ["600 pending"]],
+  ["failed", "200 cancellation", ["200 pending", "400 failed"]],
+  ["succeeded", "200 cancellation", ["200 pending", "600 succeeded"]],
+  ["pending", "200 goodwill", ["200 pending", "600 pending"]],
+  ["failed", "200 error", ["200 pending", "600 failed"]],
+  ["pending", "all cancellation", ["600 pending", "600 pending"]],
+])(
+  "if a cancellation's refund of €6 is %s, and a manager refunds %s, the refunds are %j",
+  async (status, requests, expected) => {
+    const booking = await bookForCancelling();
+    const filter = { paymentId: booking.id };
+    await booking.cancel();
+    await booking.deliver();
+    await refunds(billing.db).updateOne(filter, { $set: { status } });
+    for (const [amount, reason] of requests.split(", ").map((text) => text.split(" ")))
+      await asOperator("billing.createRefund", {
+        id: booking.id,
+        reason,
+        ...(amount !== "all" && { amount: Number(amount) }),
+      });
+    const stored = await refunds(billing.db).find(filter).toArray();
+    expect(stored.map(({ amount, status }) => `${amount} ${status}`).sort()).toEqual(
+      expected,
+    );
+    expect(await booking.refunded()).toBe(
+      stored.reduce((sum, { amount }) => sum + amount, 0),
+    );
+  },
+);
+
+it("a manager's two refunds with the reason `cancellation` add up while the first is pending", async () => {
+  const booking = await bookForCancelling();
+  await booking.refund(200, "cancellation");
+  await booking.refund(200, "cancellation");
+  expect(await booking.refunded()).toBe(400);
+});
+
+it.each([
   ["this release", {}],
   ["release 1.6.0", { isKept: "" }],
 ])(

@@ -6,7 +6,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { publishCorrection } from "../../basics/audit.ts";
 import { viewRefund } from "../../card-payments/model.ts";
 import { findPayment, payments, refunds } from "../../card-payments/repository.ts";
-import { requestRefund } from "../refund.ts";
+import { requestManualRefund } from "../unpaid-refunds.ts";
 
 const paymentQueue = new KeyedQueue();
 
@@ -25,9 +25,11 @@ export const createRefund = implement(
         const payment = await payments(tx).findOne({ _id: id });
         if (!payment) throw new NotFoundError("The payment");
         checkVersion(payment, ifMatch);
-        const refund = await requestRefund(tx, payment, { key, ...refundParams });
-        const { amount, currency } = refund;
-        publishCorrection(tx, "payment_refunded", payment, { amount, currency });
+        const refund = await requestManualRefund(tx, payment, { key, ...refundParams });
+        publishCorrection(tx, "payment_refunded", payment, {
+          amount: params.amount ?? refund.amount,
+          currency: refund.currency,
+        });
         return viewRefund(refund);
       }),
     );

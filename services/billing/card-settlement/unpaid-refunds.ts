@@ -1,0 +1,85 @@
+/** Counts other money towards the refunds that have not reached the payer, so that these are not paid twice. */
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import { save } from "#shared/mongo/save";
+import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
+import { payments, refunds } from "../card-payments/repository.ts";
+import { isWithheld, type RefundParams, requestRefund } from "./refund.ts";
+import { buildRefundJob } from "./settle-refund.ts";
+
+/** Loads the refunds that have failed, or that the payment provider has not accepted yet, the largest first. */
+export const loadUnsentRefunds = (
+  tx: Tx<"billing">,
+  paymentId: string,
+): Promise<RefundDoc[]> =>
+  refunds(tx)
+    .find({ paymentId, $or: [{ status: "failed" }, { status: "pending", ref: null }] })
+    .sort({ amount: -1 })
+    .toArray();
+
+/**
+ * Splits an unsent refund in two: a new pending refund of `amount`, and the original with the rest. If `amount` is the
+ * whole refund, the original is reset to pending instead. No new ledger entry or credit note is needed, because those
+ * of the original refund cover both parts.
+ * @returns the refund that now has `amount`
+ */
+export async function splitRefund(
+  tx: Tx<"billing">,
+  refund: RefundDoc,
+  amount: number,
+): Promise<RefundDoc> {
+  const attempt = refund.attempt + 1;
+  const pendingFields = { status: "pending" as const, ref: null, failure: null, attempt };
+  if (amount === refund.amount) return save(tx, refunds, refund, pendingFields);
+  await save(tx, refunds, refund, { amount: refund.amount - amount, attempt });
+  const _id = newId();
+  const part = {
+    ...refund,
+    ...pendingFields,
+    _id,
+    key: `${refund.key}/${_id}`,
+    amount,
+    splitFrom: refund.splitFrom ?? refund._id,
+  };
+  await refunds(tx).insertOne(part);
+  return part;
+}
+
+/**
+ * Makes a manager's refund. An amount with the reason `cancellation` first counts towards the cancellation's own
+ * refund, if that is pending or has failed, and only the excess becomes a new refund. A failed refund is sent again for
+ * the amount. A pending refund keeps its amount, because the payment provider may be sending it at this moment.
+ * @returns the new refund, or the cancellation's refund if there is no excess
+ * @throws the errors of `requestRefund`
+ */
+export async function requestManualRefund(
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+  params: RefundParams,
+): Promise<RefundDoc> {
+  const { amount, reason, note } = params;
+  if (reason !== "cancellation" || amount === undefined || isWithheld(payment))
+    return requestRefund(tx, payment, params);
+  const unpaidRefunds = await refunds(tx)
+    .find({ paymentId: payment._id, reason, status: { $ne: "succeeded" } })
+    .toArray();
+  let excess = amount;
+  for (const refund of unpaidRefunds.filter(({ key }) => !key.startsWith("manager/"))) {
+    const hasFailed = refund.status === "failed";
+    const claimedBefore = hasFailed ? 0 : (refund.claimedAmount ?? 0);
+    const part = Math.min(excess, refund.amount - claimedBefore);
+    if (part <= 0) continue;
+    const pendingRefund = hasFailed ? await splitRefund(tx, refund, part) : refund;
+    if (hasFailed) await tx.reschedule(buildRefundJob(payment, pendingRefund));
+    const claimedRefund = await save(tx, refunds, pendingRefund, {
+      claimedAmount: claimedBefore + part,
+      ...(note && { note }),
+    });
+    excess -= part;
+    if (excess > 0) continue;
+    // The payment gets a new version as after any refund, so that `If-Match` rejects a repeated request.
+    await save(tx, payments, payment, {});
+    return claimedRefund;
+  }
+  return requestRefund(tx, payment, { ...params, amount: excess });
+}
