@@ -47,6 +47,7 @@ interface Refund {
   amount: number;
   currency: string;
   failure: string | null;
+  warning?: string;
 }
 interface TrialBalance {
   lines: { account: string; currency: string; balance: number }[];
@@ -63,6 +64,9 @@ interface ReconcileResult {
 
 const formatAmount = (amount: number, currency: string): string =>
   `${amount} ${currency}`;
+
+const formatWarning = ({ id, warning }: Refund): string =>
+  warning ? `\nWarning for ${id}: ${warning}` : "";
 
 const formatState = ({
   payments,
@@ -161,7 +165,7 @@ const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>
             { title: "reason", value: ({ failure }) => failure },
           ],
           "No refund has failed.",
-        ),
+        ) + items.map(formatWarning).join(""),
     ),
   balance: (ask) =>
     toOutput(ask("billing.trialBalance"), ({ lines, balanced }: TrialBalance) => {
@@ -230,7 +234,8 @@ const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>
         id: requireId(args, "settle"),
         reason: requireReason(args, "settle"),
       }),
-      () => "The refund was booked as paid from the building's bank account.",
+      (refund: Refund) =>
+        `The refund was booked as paid from the building's bank account.${formatWarning(refund)}`,
     ),
   webhooks: (ask) =>
     toOutput(

@@ -163,6 +163,8 @@ export interface RefundDoc extends ResourceDoc {
    * stands in for only one such request.
    */
   claimedAmount?: number;
+  /** Set while a lost dispute has given the payer this refund's money, so that the refund is not sent. */
+  isOffset?: true;
 }
 
 /** A request for payment: who must pay which amount, for what, and until when. */

@@ -21,6 +21,7 @@ import {
 } from "./refund.ts";
 import { savePayment } from "./settle.ts";
 import { buildRefundJob } from "./settle-refund.ts";
+import { offsetUnsentRefunds } from "./unpaid-refunds.ts";
 
 type DisputedPayment = PaymentDoc & { chargeback: Chargeback };
 
@@ -162,7 +163,8 @@ function postBalanceChanges(
 
 /**
  * Books the outcome of a dispute. For a lost dispute, the disputed money moves from the ledger account
- * `dispute_reserve` to the payer's debt or the building's loss. If the dispute is later won, that booking is reversed.
+ * `dispute_reserve` to the unsent refunds first, and then to the payer's debt or the building's loss. If the dispute is
+ * later won, that booking is reversed.
  */
 async function bookDecision(
   tx: Tx<"billing">,
@@ -170,23 +172,31 @@ async function bookDecision(
   { status, changes }: RemoteDispute,
 ): Promise<DisputedPayment> {
   const withdrawnAmount = changes.reduce((sum, { amount }) => sum - amount, 0);
+  const lostAmount = status === "lost" ? Math.max(0, withdrawnAmount) : 0;
+  const { _id, chargeback, returnedAmount = 0 } = before;
+  // Every poll repeats this step, so a refund that fails after the decision reduces the building's loss. A debt that is
+  // already booked stays, because the payer may have paid it since.
+  const offset =
+    chargeback.offset +
+    (await offsetUnsentRefunds(tx, _id, lostAmount - chargeback.offset - returnedAmount));
   const after = revise(
-    allocateLostAmount(before, status === "lost" ? Math.max(0, withdrawnAmount) : 0),
+    allocateLostAmount({ ...before, chargeback: { ...chargeback, offset } }, lostAmount),
     tx.now,
   );
-  const returnedChange = (after.returnedAmount ?? 0) - (before.returnedAmount ?? 0);
-  const writtenOffChange = after.chargeback.writtenOff - before.chargeback.writtenOff;
-  const amountToRefund = before.chargeback.offset - after.chargeback.offset;
+  const returnedChange = (after.returnedAmount ?? 0) - returnedAmount;
+  const writtenOffChange = after.chargeback.writtenOff - chargeback.writtenOff;
+  const amountToRefund = chargeback.offset - after.chargeback.offset;
   if (returnedChange === 0 && writtenOffChange === 0 && amountToRefund === 0)
     return before;
   await savePayment(tx, after);
+  const lostChange = returnedChange + writtenOffChange - amountToRefund;
   const lines = [
     debit(receivable(after.account), returnedChange),
     debit(fees(after.provider?.name ?? ""), writtenOffChange),
     credit(refundsPending, amountToRefund),
-    credit(disputeReserve, returnedChange + writtenOffChange - amountToRefund),
+    credit(disputeReserve, lostChange),
   ];
-  const entryKind = returnedChange + writtenOffChange > 0 ? "returned" : "reinstated";
+  const entryKind = lostChange >= 0 ? "returned" : "reinstated";
   await postEntry(
     tx,
     buildCardEntry(after, `payment.${entryKind}/${after._id}/${after.version}`, lines),
@@ -207,12 +217,16 @@ async function sendReplacedRefunds(
   const unsentRefunds = await refunds(tx)
     .find({ paymentId: payment._id, status: "succeeded", ref: null })
     .toArray();
-  for (const refund of unsentRefunds.filter(({ key }) =>
-    key.endsWith(OFFSET_KEY_SUFFIX),
+  for (const refund of unsentRefunds.filter(
+    ({ key, isOffset }) => isOffset || key.endsWith(OFFSET_KEY_SUFFIX),
   )) {
     await refunds(tx).updateOne(
       { _id: refund._id },
-      { $set: { status: "pending", updatedAt: tx.now }, $inc: { version: 1 } },
+      {
+        $set: { status: "pending", updatedAt: tx.now },
+        $unset: { isOffset: "", claimedAmount: "" },
+        $inc: { version: 1 },
+      },
     );
     await tx.schedule(buildRefundJob(payment, refund));
   }

@@ -50,9 +50,9 @@ export const sendRefundJob: JobKind<"billing", SendRefundData> = {
       const isCurrent = await refunds(tx).findOne({ _id: refundId, attempt });
       if (isCurrent) await recordRefundOutcome(tx, refundId, outcome);
       else await tx.reschedule(buildRefundJob(payment, refund));
-      // The payment is also polled after a rejection (an empty `ref`), because somebody may just have refunded the
-      // money in the provider's dashboard.
-      if (!isCurrent || outcome.ref === "")
+      // The payment is also polled after a failure, because the payer may have got the money through the provider's
+      // dashboard or a lost dispute.
+      if (!isCurrent || outcome.status === "failed")
         await tx.reschedule(buildPollJob(payment, tx.now));
     };
   },

@@ -83,3 +83,23 @@ export async function requestManualRefund(
   }
   return requestRefund(tx, payment, { ...params, amount: excess });
 }
+
+/**
+ * Marks unsent refunds as paid by a lost dispute, up to `maxAmount`. The caller posts the ledger entry.
+ * @returns the amount of the refunds that no longer need to be sent
+ */
+export async function offsetUnsentRefunds(
+  tx: Tx<"billing">,
+  paymentId: string,
+  maxAmount: number,
+): Promise<number> {
+  let offset = 0;
+  for (const refund of await loadUnsentRefunds(tx, paymentId)) {
+    const amount = Math.min(refund.amount, maxAmount - offset);
+    if (amount <= 0) break;
+    const part = await splitRefund(tx, refund, amount);
+    await save(tx, refunds, part, { status: "succeeded", isOffset: true });
+    offset += amount;
+  }
+  return offset;
+}

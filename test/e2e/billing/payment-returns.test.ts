@@ -151,6 +151,93 @@ describe("chargebacks and bounced direct debits", () => {
     expect(there.refunds).toMatchObject([{ amount: 1_200, status: "succeeded" }]);
   });
 
+  describe("a refund of €100 that has failed", () => {
+    const ACCOUNTS = ["receivable", "fees:sandbox", "refunds_pending", "dispute_reserve"];
+    const listFailed = async () =>
+      (await get("/ops/billing/refunds?status=failed")).items;
+    async function failRefund() {
+      const payment = await paidInvoice();
+      const there = atProvider(payment.id);
+      there.keepsRefunds = true;
+      await rest.ok(
+        201,
+        rest
+          .as(manager)
+          .post(`/payments/${payment.id}/refunds`, { amount: 10_000, reason: "error" }),
+      );
+      await quiet();
+      there.keepsRefunds = false;
+      return { ...payment, there };
+    }
+
+    it("is paid by a lost chargeback, and is sent after all if the dispute is won later", async () => {
+      const { ref, there } = await failRefund();
+      await press("chargeback", ref);
+      expect(await measureBalanceChanges(ACCOUNTS, () => press("lost", ref))).toEqual([
+        25_000, 0, 10_000, -35_000,
+      ]);
+      expect(await listFailed()).toEqual([]);
+      await press("won", ref);
+      expect(there.refunds).toMatchObject([
+        { status: "failed" },
+        { amount: 10_000, status: "succeeded" },
+      ]);
+    });
+
+    it("has a warning only while a dispute is open, and is still due after the dispute is won", async () => {
+      const { ref } = await failRefund();
+      const [refund] = await listFailed();
+      expect(refund.warning).toBeUndefined();
+      await press("chargeback", ref);
+      expect(await listFailed()).toMatchObject([
+        { warning: expect.stringContaining("wait for the decision") },
+      ]);
+      await press("won", ref);
+      expect(await listFailed()).toEqual([refund]);
+      await rest.ok(200, rest.as(admin).post(`/ops/billing/refunds/${refund.id}/retry`));
+      await quiet();
+    });
+
+    it("is a loss after a lost chargeback if an operator has paid it by bank", async () => {
+      const { ref } = await failRefund();
+      const [{ id }] = await listFailed();
+      await press("chargeback", ref);
+      const { body } = await rest.ok(
+        200,
+        rest.as(admin).post(`/ops/billing/refunds/${id}/settle`, { reason: "By bank." }),
+      );
+      expect(body.warning).toContain("disputed");
+      expect(await measureBalanceChanges(ACCOUNTS, () => press("lost", ref))).toEqual([
+        25_000, 10_000, 0, -35_000,
+      ]);
+    });
+  });
+
+  it("a refund that fails only after a lost chargeback is no longer booked as a loss", async () => {
+    const { id, ref } = await paidInvoice();
+    await rest.ok(
+      201,
+      rest
+        .as(manager)
+        .post(`/payments/${id}/refunds`, { amount: 10_000, reason: "error" }),
+    );
+    await quiet();
+    await press("chargeback", ref);
+    await press("lost", ref);
+    const [sent] = atProvider(id).refunds;
+    const look = async () => {
+      await rest.ok(200, rest.as(admin).post(`/ops/billing/payments/${id}/look`));
+      await quiet();
+    };
+    const accounts = ["receivable", "fees:sandbox", "refunds_pending"];
+    expect(await measureBalanceChanges(accounts, look)).toEqual([0, 0, 0]);
+    // The payer's bank returns the refund.
+    sent.status = "failed";
+    const movement = { kind: "refund", amount: 10_000, fee: 0, currency: "EUR" };
+    sandbox.book.funds.move({ ...movement, paymentRef: ref });
+    expect(await measureBalanceChanges(accounts, look)).toEqual([0, -10_000, 0]);
+  });
+
   it("a chargeback that began under an earlier release is booked only once when it is lost", async () => {
     const { id, ref } = await paidInvoice();
     await press("chargeback", ref);

@@ -19,8 +19,37 @@ import { buildListFilter } from "../filters.ts";
 import { publishIntervention } from "../intervention.ts";
 import { resendRefund, updateFailedRefund } from "../refunds.ts";
 
-export const listAllRefunds = implement("billing.listAllRefunds", ({ params, store }) =>
-  findPage(refunds(store.db), buildListFilter(params), params, viewRefund),
+/** Returns the field `warning` for a failed refund of this payment, if a dispute may give the payer the same money. */
+function warnOfDispute({ _id, dispute, chargeback }: PaymentDoc): { warning?: string } {
+  if (dispute === "opened")
+    return {
+      warning:
+        "The payment is disputed. If the payer wins, a refund by bank pays them twice, so wait for the decision.",
+    };
+  // Release 1.7.0 booked a lost dispute as a loss although the refund had failed. The next poll corrects that.
+  return chargeback?.writtenOff
+    ? {
+        warning: `The payer has got this money through a dispute. Don't pay it by bank, but run "billing look ${_id}".`,
+      }
+    : {};
+}
+
+export const listAllRefunds = implement(
+  "billing.listAllRefunds",
+  async ({ params, store: { db } }) => {
+    const page = await findPage(refunds(db), buildListFilter(params), params, viewRefund);
+    const $in = page.items.flatMap(({ status, paymentId }) =>
+      status === "failed" ? paymentId : [],
+    );
+    const affectedPayments = await payments(db).find({ _id: { $in } }).toArray();
+    const items = page.items.map((refund) => {
+      const payment = affectedPayments.find(({ _id }) => _id === refund.paymentId);
+      return payment && refund.status === "failed"
+        ? { ...refund, ...warnOfDispute(payment) }
+        : refund;
+    });
+    return { ...page, items };
+  },
 );
 
 /**
@@ -81,6 +110,6 @@ export const settleRefund = implement(
         reason,
         refundId,
       });
-      return viewRefund(updatedRefund);
+      return { ...viewRefund(updatedRefund), ...warnOfDispute(payment) };
     }),
 );

@@ -114,13 +114,18 @@ const drawRefunds =
         ["Refund", (/** @type {any} */ refund) => drawId(refund.id)],
         ["Amount", (refund) => money(refund.amount, refund.currency), "number"],
         ["Since", (refund) => drawTime(refund.updatedAt)],
-        ["Why not", (refund) => refund.failure],
-        ...actionColumn((/** @type {any} */ { id, version, status: refundStatus }) =>
-          refundStatus !== "failed"
-            ? ""
-            : html`<span class="verbs">
+        [
+          "Why not",
+          ({ failure, warning }) =>
+            warning ? html`${failure} <strong>${warning}</strong>` : failure,
+        ],
+        ...actionColumn(
+          (/** @type {any} */ { id, version, status: refundStatus, warning = "" }) =>
+            refundStatus !== "failed"
+              ? ""
+              : html`<span class="verbs">
             <button @click=${createAction(`refunds/${id}/retry`, "Reason for sending it again:", version)}>Send again</button>
-            <button @click=${createAction(`refunds/${id}/settle`, "How was it refunded instead?", version)}>Paid otherwise</button>
+            <button @click=${createAction(`refunds/${id}/settle`, `${warning} How was it refunded instead?`.trim(), version)}>Paid otherwise</button>
           </span>`,
         ),
       ],
