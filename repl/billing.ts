@@ -226,7 +226,7 @@ const subcommands: Record<string, (ask: Ask, args: Arguments) => Promise<Output>
   keep: createResolveCommand(
     "keep",
     "kept",
-    "The money is kept, and the payment is not listed any more.",
+    "The money is kept, and the payment is not listed any more. If a job's earning is still missing, it is listed again.",
   ),
   settle: (ask, args) =>
     toOutput(

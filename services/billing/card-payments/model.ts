@@ -114,17 +114,19 @@ export interface PaymentDoc extends ResourceDoc {
    */
   unhonoured?: { since: Date; reason: string };
   /**
-   * Set when the job `check-payments` can stop checking this payment: either no further refund can become due, or an
-   * operator has decided to keep the money.
+   * Set when the job `check-payments` can stop checking this payment's refunds: either no further refund can become
+   * due, or an operator has decided to keep the money.
    */
   isAccountedFor?: true;
+  /** Set after `isAccountedFor`, when `check-payments` has found that the marketplace job's earning is not missing. */
+  isEarningChecked?: true;
   /**
    * Set if an operator has decided to keep the money, so that no refund is sent although one is due. Release 1.6.0
    * recorded this decision only in `isAccountedFor`.
    */
   isKept?: true;
   /**
-   * Set if billing lacks the earning for this payment's marketplace job, and an operator has said that the service
+   * Set if billing lacked the earning for this payment's marketplace job, and an operator has said that the service
    * provider was paid in another way. A refund that becomes due later is still sent.
    */
   isProviderPaidByHand?: true;

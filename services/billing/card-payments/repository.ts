@@ -23,8 +23,12 @@ export async function ensurePaymentIndexes(db: Db): Promise<void> {
         key: { status: 1, _id: -1, "provider.ref": 1 },
         partialFilterExpression: { "provider.ref": { $exists: true } },
       },
-      // This index serves the job `check-payments`, which checks successful payments. The next index finds the payments
-      // that are marked as possibly stuck (`unhonoured`).
+      // These two indexes serve the job `check-payments`, which checks successful payments. The next index finds the
+      // payments that are marked as possibly stuck (`unhonoured`).
+      {
+        key: { status: 1, "subject.type": 1, isEarningChecked: 1, _id: -1 },
+        partialFilterExpression: { status: "succeeded", "subject.type": "quote" },
+      },
       {
         key: { status: 1, "subject.type": 1, isAccountedFor: 1, _id: -1 },
         partialFilterExpression: { status: "succeeded" },

@@ -14,14 +14,14 @@ import { jobBills, saveBill } from "./repository.ts";
 
 /**
  * Builds the filter for the postings on the ledger account `outgoing` since the bill's job was ordered, without the
- * costs of bills. That leaves the bank debits (positive) and the settlements of bills (negative), so their sum is the
- * debited money that no bill has claimed yet.
+ * costs of bills and the payouts by hand. That leaves the bank debits (positive) and the settlements of bills
+ * (negative), so their sum is the debited money that no bill has claimed yet.
  */
 const buildDebitFilter = ({ buildingId, currency, orderedOn }: BillDoc) => ({
   account: outgoing(buildingId),
   currency,
   day: { $gte: orderedOn },
-  cause: { $not: /^job\.cost\// },
+  cause: { $not: /^(job\.cost|payout)\// },
 });
 
 const sumUnmatchedDebits = async (tx: Tx<"billing">, bill: BillDoc): Promise<number> =>

@@ -1,10 +1,10 @@
 /**
  * The background job that finds stuck payments: somebody has paid for a booking or marketplace job, but got neither the
  * service nor a refund. It compares billing's data with that of the booking and marketplace services, so it also works
- * if an event was lost. It only marks the payments, and an operator decides what to do.
+ * if an event was lost. It sends no money, and an operator decides what to do.
  * Payments for invoices need no check, because one transaction records the payment and pays the invoice.
  */
-import type { AnyBulkWriteOperation } from "mongodb";
+import type { AnyBulkWriteOperation, Filter } from "mongodb";
 import { type JobKind, type JobTools, untilDone } from "#backbone";
 import { inPages } from "#backbone/basics";
 import { isTransient } from "#backbone/support";
@@ -17,24 +17,33 @@ import {
 } from "../bookings-and-jobs/refund-due.ts";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
-import type { EarningDoc } from "../payouts/model.ts";
+import { computeNetEarning, type EarningDoc } from "../payouts/model.ts";
 import { earnings } from "../payouts/repository.ts";
+import {
+  computeUnpaidEarning,
+  lacksEarning,
+  recordPayoutByHand,
+} from "./missing-earning.ts";
 
 type SubjectType = keyof typeof SERVICE_BY_SUBJECT_TYPE;
 
-/**
- * Returns whether a marketplace job has ended with money left for its service provider, but billing has no payable
- * earning record for it. This happens if billing has not handled the event about the job's end.
- */
-export const lacksEarning = (
-  { amount, refundedAmount, isProviderPaidByHand }: PaymentDoc,
-  { hasJobEnded = false }: PaymentUse,
-  earning: EarningDoc | null | undefined,
-): boolean =>
-  hasJobEnded &&
-  !isProviderPaidByHand &&
-  refundedAmount < amount &&
-  (!earning || earning.status === "held" || earning.status === "stopped");
+function describeMissingEarning(
+  payment: PaymentDoc,
+  paymentUse: PaymentUse,
+  earning: EarningDoc | undefined,
+  now: Date,
+): string | undefined {
+  if (payment.isProviderPaidByHand || !lacksEarning(payment, paymentUse, earning))
+    return undefined;
+  const unpaidEarning = computeUnpaidEarning(payment, paymentUse, earning, now);
+  const share = unpaidEarning
+    ? formatCurrency("en", {
+        amount: computeNetEarning(unpaidEarning),
+        currency: payment.currency,
+      })
+    : "their share";
+  return `The job has ended, but its provider will not be paid until billing has handled job.status_changed. Look for a pause or a dead letter. Keeping the money records that you have paid the provider ${share} by hand.`;
+}
 
 /**
  * Returns a description of what is wrong with the payment, or undefined if nothing is. Failed refunds are not reported
@@ -44,7 +53,7 @@ function findProblem(
   payment: PaymentDoc,
   paymentUse: PaymentUse,
   paymentRefunds: readonly RefundDoc[],
-  earning: EarningDoc | undefined,
+  missingEarning: string | undefined,
 ): string | undefined {
   const { subject, currency, dispute, promised } = payment;
   const subjectName = subject.type === "quote" ? "job" : "booking";
@@ -55,8 +64,7 @@ function findProblem(
     return `Paid, but the ${subjectName} still waits for payment.succeeded. Look for a pause or a dead letter.`;
   if (missingRefundAmount > 0)
     return `The ${subjectName} ${paymentUse.bought === "no" ? "did not come about" : "was cancelled"}, and ${formatCurrency("en", { amount: missingRefundAmount, currency })} has not been refunded.`;
-  if (lacksEarning(payment, paymentUse, earning))
-    return "The job has ended, but its provider will not be paid until billing has handled job.status_changed. Look for a pause or a dead letter.";
+  if (missingEarning) return missingEarning;
   return paymentRefunds.some(({ status, ref }) => status === "pending" && ref === null)
     ? "Its refund has not reached the provider. Look at the job send-refund."
     : undefined;
@@ -64,8 +72,9 @@ function findProblem(
 
 /**
  * Returns the database update for a checked payment. If the payment has a problem, the update sets `unhonoured`, which
- * marks it as stuck. Otherwise the update clears that mark, and sets `isAccountedFor` if the payment never needs
- * checking again. The list is empty if nothing changes.
+ * marks it as stuck. Otherwise the update clears that mark, and sets `isAccountedFor` if the refunds never need
+ * checking again. After that, only a job's earning is checked, because an operator may have kept a refund that still
+ * looks missing. The list is empty if nothing changes.
  */
 function buildStuckMarkUpdates(
   payment: PaymentDoc,
@@ -74,21 +83,29 @@ function buildStuckMarkUpdates(
   earning: EarningDoc | undefined,
   now: Date,
 ): AnyBulkWriteOperation<PaymentDoc>[] {
-  const { _id, unhonoured } = payment;
-  const reason = findProblem(payment, paymentUse, paymentRefunds, earning);
-  const isDone =
-    paymentUse.isFinal &&
-    !reason &&
-    paymentRefunds.every(({ status }) => status === "succeeded") &&
-    computeMissingRefund(payment, paymentUse, paymentRefunds) === 0;
+  const { _id, unhonoured, isAccountedFor = false } = payment;
+  const missingEarning = describeMissingEarning(payment, paymentUse, earning, now);
+  const reason = isAccountedFor
+    ? missingEarning
+    : findProblem(payment, paymentUse, paymentRefunds, missingEarning);
+  // A marketplace node of release 1.6.0 doesn't say whether the job has ended.
+  const isJobKnown = paymentUse.bought === "no" || paymentUse.hasJobEnded !== undefined;
+  const isDone = isAccountedFor
+    ? isJobKnown && !lacksEarning(payment, paymentUse, earning)
+    : paymentUse.isFinal &&
+      !reason &&
+      paymentRefunds.every(({ status }) => status === "succeeded") &&
+      computeMissingRefund(payment, paymentUse, paymentRefunds) === 0;
+  const doneFlag = isAccountedFor ? "isEarningChecked" : "isAccountedFor";
   if (!isDone && reason === unhonoured?.reason) return [];
   const update = reason
     ? { $set: { unhonoured: { since: unhonoured?.since ?? now, reason } } }
     : {
         $unset: { unhonoured: "" as const },
-        ...(isDone && { $set: { isAccountedFor: true as const } }),
+        ...(isDone && { $set: { [doneFlag]: true } }),
       };
-  return [{ updateOne: { filter: { _id, isAccountedFor: { $exists: false } }, update } }];
+  const filter = { _id, isAccountedFor: { $exists: isAccountedFor } };
+  return [{ updateOne: { filter, update } }];
 }
 
 async function checkPage(
@@ -109,16 +126,24 @@ async function checkPage(
   const pageEarnings = await earnings(store.db)
     .find({ _id: { $in: jobIds } })
     .toArray();
-  const updates = page.flatMap((payment) => {
-    const paymentUse = usesByPaymentId.get(payment._id);
-    const paymentRefunds = pageRefunds.filter(
-      ({ paymentId }) => paymentId === payment._id,
+  const updates: AnyBulkWriteOperation<PaymentDoc>[] = [];
+  for (const payment of page) {
+    const { _id, isProviderPaidByHand } = payment;
+    const paymentUse = usesByPaymentId.get(_id);
+    if (!paymentUse) continue;
+    const paymentRefunds = pageRefunds.filter(({ paymentId }) => paymentId === _id);
+    const earning = pageEarnings.find(({ _id }) => _id === paymentUse.jobId);
+    const now = deps.clock();
+    // Release 1.7.0 only noted that an operator had paid the provider, so the payout is booked now.
+    if (isProviderPaidByHand && computeUnpaidEarning(payment, paymentUse, earning, now))
+      await store.inTransaction(async (tx) => {
+        const currentPayment = await payments(tx).findOne({ _id });
+        if (currentPayment) await recordPayoutByHand(tx, currentPayment, paymentUse);
+      });
+    updates.push(
+      ...buildStuckMarkUpdates(payment, paymentUse, paymentRefunds, earning, now),
     );
-    const earning = pageEarnings.find(({ _id }) => _id === paymentUse?.jobId);
-    return paymentUse
-      ? buildStuckMarkUpdates(payment, paymentUse, paymentRefunds, earning, deps.clock())
-      : [];
-  });
+  }
   if (updates.length > 0)
     await store.inTransaction((tx) => payments(tx).bulkWrite(updates));
 }
@@ -126,13 +151,10 @@ async function checkPage(
 async function checkAllPayments(
   tools: JobTools<"billing">,
   type: SubjectType,
+  filter: Filter<PaymentDoc>,
 ): Promise<void> {
   const cursor = payments(tools.store.db)
-    .find({
-      status: "succeeded",
-      "subject.type": type,
-      isAccountedFor: { $exists: false },
-    })
+    .find({ status: "succeeded", "subject.type": type, ...filter })
     .sort({ _id: -1 });
   try {
     for await (const page of inPages(cursor, MAX_PAYMENT_USES))
@@ -150,7 +172,12 @@ export const checkPaymentsJob: JobKind<"billing"> = {
   whilePaused:
     "Every new payment for a booking or job is listed as stuck, and a missing refund is not noticed.",
   async run(_job, tools) {
-    for (const type of ["booking", "quote"] as const) await checkAllPayments(tools, type);
+    for (const type of ["booking", "quote"] as const)
+      await checkAllPayments(tools, type, { isAccountedFor: { $exists: false } });
+    await checkAllPayments(tools, "quote", {
+      isAccountedFor: true,
+      isEarningChecked: { $exists: false },
+    });
     return async () => {};
   },
   ...untilDone,

@@ -203,7 +203,7 @@ export const opsActions = {
   resolvePayment: action({
     ...admin,
     summary:
-      "Refund what a stuck successful payment owes its payer, or record that the money is kept",
+      "Refund what a stuck successful payment owes its payer, or record that the payer or the provider was paid in another way",
     params: { ...withReason, outcome: Outcome },
     result: PaymentSchema,
     rest: command(`${BASE_PATH}/payments/{id}/resolve`),

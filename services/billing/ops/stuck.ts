@@ -30,6 +30,10 @@ export const buildStuckFilter = (now: Date): Filter<PaymentDoc> => ({
   ],
 });
 
+/** Returns whether a successful payment has had a problem for so long that operators see it in their list. */
+export const isListedAsStuck = ({ unhonoured }: PaymentDoc, now: Date): boolean =>
+  unhonoured !== undefined && unhonoured.since < earlier(now, GRACE_MS);
+
 /**
  * Loads the background job that polls each payment, by payment id. The job's last error can explain why the payment is
  * stuck.

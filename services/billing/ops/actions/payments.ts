@@ -1,9 +1,11 @@
 /** Operator actions for stuck payments. */
 
+import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import type { DbOrTx } from "#shared/mongo/collection";
 import { findPage } from "#shared/mongo/find-page";
+import type { PaymentUse } from "#shared/payment-use";
 import {
   computeMissingRefund,
   finalizePaymentUse,
@@ -23,10 +25,15 @@ import { buildPollJob } from "../../card-payments/poll-job.ts";
 import { payments } from "../../card-payments/repository.ts";
 import { markWithdrawn } from "../../card-payments/withdraw.ts";
 import { earnings } from "../../payouts/repository.ts";
-import { lacksEarning } from "../check-payments.ts";
 import { buildListFilter } from "../filters.ts";
 import { publishIntervention } from "../intervention.ts";
-import { buildStuckFilter, describeWhyStuck, loadPollJobs } from "../stuck.ts";
+import { lacksEarning, recordPayoutByHand } from "../missing-earning.ts";
+import {
+  buildStuckFilter,
+  describeWhyStuck,
+  isListedAsStuck,
+  loadPollJobs,
+} from "../stuck.ts";
 
 export const listStuckPayments = implement(
   "billing.listStuckPayments",
@@ -100,6 +107,36 @@ export const cancelPayment = implement(
     }),
 );
 
+/**
+ * Records that the payer's missing refund or the service provider's missing earning was paid in another way. If both
+ * are missing, the refund is meant. The earning is meant only once the check has listed the payment again, so that a
+ * repeated request doesn't mark the provider as paid.
+ * @throws NoRefundDueError if neither is missing
+ */
+async function keepMoney(
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+  paymentUse: PaymentUse,
+  isRefundMissing: boolean,
+): Promise<void> {
+  const { _id, isProviderPaidByHand, isAccountedFor } = payment;
+  const isAboutEarning =
+    !isProviderPaidByHand &&
+    (!isRefundMissing || (isAccountedFor && isListedAsStuck(payment, tx.now))) &&
+    lacksEarning(payment, paymentUse, await earnings(tx).findOne({ paymentId: _id }));
+  if (!isAboutEarning && !isRefundMissing) throw new NoRefundDueError();
+  if (isAboutEarning) await recordPayoutByHand(tx, payment, paymentUse);
+  await payments(tx).updateOne(
+    { _id },
+    isAboutEarning
+      ? { $set: { isProviderPaidByHand: true }, $unset: { unhonoured: "" } }
+      : {
+          $set: { isAccountedFor: true, isKept: true },
+          $unset: { unhonoured: "", promised: "" },
+        },
+  );
+}
+
 export const resolvePayment = implement(
   "billing.resolvePayment",
   async ({ params: { id, outcome, reason }, actor, store, call, ifMatch }) => {
@@ -114,27 +151,10 @@ export const resolvePayment = implement(
       const existingRefunds = await loadRefunds(tx, payment);
       const isRefundMissing =
         computeMissingRefund(payment, paymentUse, existingRefunds) > 0;
-      const canResolve =
-        outcome === "refunded"
-          ? isRefundMissing && !isKeptByOperator(payment, paymentUse, existingRefunds)
-          : isRefundMissing ||
-            lacksEarning(
-              payment,
-              paymentUse,
-              await earnings(tx).findOne({ paymentId: id }),
-            );
-      if (!canResolve) throw new NoRefundDueError();
-      if (outcome === "refunded") await sendMissingRefund(tx, payment, paymentUse);
-      else
-        await payments(tx).updateOne(
-          { _id: id },
-          isRefundMissing
-            ? {
-                $set: { isAccountedFor: true, isKept: true },
-                $unset: { unhonoured: "", promised: "" },
-              }
-            : { $set: { isProviderPaidByHand: true }, $unset: { unhonoured: "" } },
-        );
+      if (outcome === "kept") await keepMoney(tx, payment, paymentUse, isRefundMissing);
+      else if (isRefundMissing && !isKeptByOperator(payment, paymentUse, existingRefunds))
+        await sendMissingRefund(tx, payment, paymentUse);
+      else throw new NoRefundDueError();
       publishIntervention(tx, payment, {
         step: "payment_looked_at",
         outcome,
