@@ -138,7 +138,7 @@ function PayoutRunRow({ run }: { run: PayoutRun }): VNode {
       aside={
         payouts.length > 0 && (
           <>
-            {currency === "EUR" && (
+            {currency === "EUR" && payouts.some(({ isByHand }) => !isByHand) && (
               <ActionButton class="btn-sm" onClick={() => downloadFile("xml")}>
                 {t.bankFile}
               </ActionButton>
@@ -154,6 +154,7 @@ function PayoutRunRow({ run }: { run: PayoutRun }): VNode {
         <div key={payout.providerId}>
           <a href={`/app/providers/${payout.providerId}`}>{payout.holder}</a> ·{" "}
           {groupInFours(payout.iban)} · {formatMoney(payout.amount, currency)}
+          {payout.isByHand && <div class="text-warning-emphasis">{t.payByHand}</div>}
         </div>
       ))}
       {transferred > 0 && (

@@ -16,6 +16,7 @@ import { toSignedAmount } from "../payers/item.ts";
 import { loadAccounts } from "../payers/load.ts";
 import { type AccountsTx, items } from "../payers/repository.ts";
 import { payoutRuns } from "../payouts/repository.ts";
+import { sumPayouts } from "../payouts/run.ts";
 
 /**
  * The maximum number of days between a recorded receipt and an incoming transfer for the two to be linked automatically
@@ -41,7 +42,7 @@ export interface RecordedPayment extends Static<typeof RecordedPaymentSchema> {
 /**
  * Returns true if two ids of recorded payments refer to the same money. A payout run (one batch of payouts to service
  * providers) can appear on a statement as one sum, with the id `{run}`, or as separate payouts, with the ids
- * `{run}/{provider}`.
+ * `{run}/{provider}`. If some payouts are made by hand, the others are grouped under the SEPA file's id, `{run}/sepa`.
  */
 export const isSameRecordedMoney = (a: string, b: string): boolean =>
   a === b || a.startsWith(`${b}/`) || b.startsWith(`${a}/`);
@@ -138,14 +139,21 @@ async function loadPayoutsAndRefunds(
     ...recentPayoutRuns.flatMap(({ _id, payouts, amount, currency, createdAt }) => {
       const day = toLocalDay(createdAt, house.timeZone);
       const run = { ...defaults, kind: "payout" as const, currency, day };
-      const parts = payouts.map(({ providerId, holder: name, iban, amount }) => ({
-        ...run,
-        id: `${_id}/${providerId}`,
-        name,
-        amount: -amount,
-        ibans: [iban],
-      }));
-      return parts.length > 1 ? [...parts, { ...run, id: _id, amount: -amount }] : parts;
+      const filePayouts = payouts.filter(({ isByHand }) => !isByHand);
+      const fileId = filePayouts.length < payouts.length ? `${_id}/sepa` : _id;
+      const parts = payouts.map(
+        ({ providerId, holder: name, iban, amount, isByHand }) => ({
+          ...run,
+          id: `${isByHand ? _id : fileId}/${providerId}`,
+          name,
+          amount: -amount,
+          ibans: [iban],
+        }),
+      );
+      const sums = new Map<string, number>();
+      if (payouts.length > 1) sums.set(_id, amount);
+      if (filePayouts.length > 1) sums.set(fileId, sumPayouts(filePayouts));
+      return [...parts, ...[...sums].map(([id, sum]) => ({ ...run, id, amount: -sum }))];
     }),
     ...refunds.map(({ entryId: id, amount, currency, at }) => ({
       ...defaults,

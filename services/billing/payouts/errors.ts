@@ -24,10 +24,10 @@ export const NotPayableByBankError = conflict(
   "NOT_PAYABLE_BY_BANK",
   "bankJobIds may only name jobs that have canPayByBank in the payout preview: the job is unpaid, the payment provider has rejected its transfer, and its provider has entered a bank account.",
 );
-export const NotSepaError = conflict(
-  "PAYOUT_NOT_SEPA",
-  (currency: string) =>
-    `Credit transfers of SEPA are in EUR, not in ${currency}: take the list as CSV.`,
+export const NotSepaError = conflict("PAYOUT_NOT_SEPA", (currency: string) =>
+  currency === "EUR"
+    ? "All accounts of this run are outside the EEA, so there is no SEPA file: pay them by hand."
+    : `Credit transfers of SEPA are in EUR, not in ${currency}: take the list as CSV.`,
 );
 /**
  * Thrown while an earlier payment for the same quote is still being cancelled. It makes the background job that

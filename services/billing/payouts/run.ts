@@ -9,6 +9,7 @@ import {
 import { HouseAccountMissingError, NothingToPayOutError } from "./errors.ts";
 import { computeNetEarning, type EarningDoc } from "./model.ts";
 import { RunSchema } from "./schemas.ts";
+import { fitsSepaFile } from "./sepa-countries.ts";
 
 /** The bank account to which a service provider is paid. `_id` is the provider's user id. */
 export interface PayoutAccountDoc extends ResourceDoc {
@@ -23,7 +24,15 @@ export interface Payout {
   iban: string;
   amount: number;
   jobIds: string[];
+  /**
+   * Set if the run's SEPA file leaves this payout out. It is stored, so that the file of an earlier run, which the bank
+   * may have paid in full, never changes.
+   */
+  isByHand?: true;
 }
+
+export const sumPayouts = (payouts: readonly Payout[]): number =>
+  payouts.reduce((sum, { amount }) => sum + amount, 0);
 
 export interface PayoutRunDoc extends ResourceDoc {
   buildingId: string;
@@ -68,6 +77,7 @@ export function newPayoutRun(
     const amount = earnings.reduce((sum, earning) => sum + computeNetEarning(earning), 0);
     if (!account || amount <= 0) return [];
     const { holder, iban: payeeIban } = account;
+    const isByHand = earnings[0]?.currency === "EUR" && !fitsSepaFile(payeeIban, iban);
     return [
       {
         providerId,
@@ -76,13 +86,14 @@ export function newPayoutRun(
         iban: payeeIban,
         amount,
         jobIds: earnings.map(({ _id }) => _id),
+        ...(isByHand && { isByHand }),
       },
     ];
   });
   if (payouts.length + transferEarnings.length === 0)
     throw new NothingToPayOutError(earningsByProvider.size);
   if (iban === null && payouts.length > 0) throw new HouseAccountMissingError();
-  const amount = payouts.reduce((sum, payout) => sum + payout.amount, 0);
+  const amount = sumPayouts(payouts);
   const versionFields = { version: 1, createdAt: now, updatedAt: now };
   return {
     _id: id,
@@ -111,12 +122,13 @@ export const viewPayoutRun = viewOf(
     { payouts, transferred }: PayoutRunDoc,
     unsentTransfers: readonly ProviderTransferDoc[],
   ) => ({
-    payouts: payouts.map(({ providerId, holder, iban, amount, jobIds }) => ({
+    payouts: payouts.map(({ providerId, holder, iban, amount, jobIds, isByHand }) => ({
       providerId,
       holder,
       iban,
       amount,
       jobs: jobIds.length,
+      ...(isByHand && { isByHand }),
     })),
     ...(transferred !== undefined && {
       transferred: unsentTransfers

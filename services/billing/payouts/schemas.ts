@@ -77,6 +77,12 @@ export const RunSchema = Type.Object({
       iban: Type.String(),
       amount: Amount,
       jobs: Type.Integer({ description: "The number of jobs that this payout covers." }),
+      isByHand: Type.Optional(
+        Type.Boolean({
+          description:
+            "Set if the SEPA file leaves this payout out, because the account is outside the EEA. Transfer the amount by hand.",
+        }),
+      ),
     }),
   ),
 });

@@ -4,7 +4,7 @@ import { excerpt } from "#backbone/basics";
 import { toDecimalString } from "#shared/money";
 import { buildXml } from "../basics/xml.ts";
 import { NoBankPayoutsError, NotSepaError } from "./errors.ts";
-import type { Payout, PayoutRunDoc } from "./run.ts";
+import { type Payout, type PayoutRunDoc, sumPayouts } from "./run.ts";
 
 const NAMESPACE = "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09";
 /** Removes the hyphens from a UUID, because SEPA references have at most 35 characters. */
@@ -38,14 +38,15 @@ function toSepaName(name: string, isGermanBank: boolean): string {
  * @throws NoBankPayoutsError, NotSepaError
  */
 export function renderSepaTransferFile(payoutRun: PayoutRunDoc, today: string): string {
-  const { _id, house, currency, amount, payouts, createdAt } = payoutRun;
-  if (payouts.length === 0) throw new NoBankPayoutsError();
-  if (currency !== "EUR") throw new NotSepaError(currency);
+  const { _id, house, currency, createdAt } = payoutRun;
+  if (payoutRun.payouts.length === 0) throw new NoBankPayoutsError();
+  const payouts = payoutRun.payouts.filter(({ isByHand }) => !isByHand);
+  if (currency !== "EUR" || payouts.length === 0) throw new NotSepaError(currency);
   const formatName = (name: string): string =>
     toSepaName(name, house.iban?.startsWith("DE") === true);
   const totals = {
     NbOfTxs: String(payouts.length),
-    CtrlSum: toDecimalString({ amount, currency }),
+    CtrlSum: toDecimalString({ amount: sumPayouts(payouts), currency }),
   };
   const toTransferElement = (payout: Payout) => ({
     PmtId: { EndToEndId: toSepaReference(payout.jobIds[0] ?? _id) },

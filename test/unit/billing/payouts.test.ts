@@ -165,6 +165,51 @@ describe("a payout run", () => {
     ).toBe("PAYOUT_NOT_SEPA");
   });
 
+  describe("with accounts in other countries", () => {
+    function createRun(ibans: string[], payer = house, currency = "EUR") {
+      const due = ibans.map((id) =>
+        earning({ _id: id, providerId: id, providerUserId: id, currency }),
+      );
+      const accounts = ibans.map((iban) => ({ ...account, _id: iban, iban }));
+      return newPayoutRun("run", payer, due, accounts, now);
+    }
+    const listPayees = (run) =>
+      renderSepaTransferFile(run, "2027-03-01")
+        .match(/(?<=<IBAN>)[^<]*/g)
+        .slice(1);
+
+    it("books all payouts, and has only those within the EEA in the SEPA file and its totals", () => {
+      const run = createRun(["DE02", "CH93", "NO93", "TR33", "GB29"]);
+      expect(run.amount).toBe(4_500);
+      expect(run.payouts.flatMap(({ iban, isByHand }) => (isByHand ? iban : []))).toEqual(
+        ["CH93", "TR33", "GB29"],
+      );
+      expect(listPayees(run)).toEqual(["DE02", "NO93"]);
+      expect(
+        renderSepaTransferFile(run, "2027-03-01").match(/(?<=<(NbOfTxs|CtrlSum)>)[^<]*/g),
+      ).toEqual(["2", "18.00", "2", "18.00"]);
+    });
+
+    it("has no SEPA file if every payout is to be made by hand", () => {
+      expect(codeOf(() => listPayees(createRun(["TR33"])))).toBe("PAYOUT_NOT_SEPA");
+    });
+
+    it("keeps a Swiss account in the file of a building with a Swiss account", () => {
+      const run = createRun(["CH93", "GB29"], { ...house, iban: "CH56" });
+      expect(listPayees(run)).toEqual(["CH93"]);
+    });
+
+    it("marks no payout in another currency, which has no SEPA file", () => {
+      expect(createRun(["TR33"], house, "TRY").payouts[0].isByHand).toBeUndefined();
+    });
+
+    it("does not change the file of a run that an earlier release has created", () => {
+      const run = createRun(["DE02", "CH93"]);
+      const payouts = run.payouts.map(({ isByHand: _, ...payout }) => payout);
+      expect(listPayees({ ...run, payouts })).toEqual(["DE02", "CH93"]);
+    });
+  });
+
   it.each([
     ["DE", "Şule Yılmaz’s Fensterdienst 4–6", "Sule Yilmaz's Fensterdienst 4-6"],
     ["DE", "Müller & Söhne, Straße", "Müller &amp; Söhne, Straße"],

@@ -1,0 +1,22 @@
+/** Decides which bank accounts a SEPA transfer file can pay. */
+import { isSEPACountry } from "ibantools";
+
+/** The European Economic Area: the EU, Iceland, Liechtenstein and Norway. `ibantools` lists only SEPA as a whole. */
+const EEA_COUNTRIES = new Set(
+  "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IS IT LI LT LU LV MT NL NO PL PT RO SE SI SK".split(
+    " ",
+  ),
+);
+
+/**
+ * Returns whether the building's SEPA file may have a transfer to this account. A transfer to a SEPA country outside
+ * the EEA, such as Switzerland, needs the payer's structured address, which billing doesn't have. A building that has
+ * its own account in such a country can still pay within that country.
+ */
+export function fitsSepaFile(payeeIban: string, buildingIban: string | null): boolean {
+  const country = payeeIban.slice(0, 2);
+  return (
+    EEA_COUNTRIES.has(country) ||
+    (isSEPACountry(country) && country === buildingIban?.slice(0, 2))
+  );
+}
