@@ -97,6 +97,18 @@ export const createProviderUnavailableError = (
     ...(isKeySpent && { isKeySpent }),
   });
 
+/**
+ * Creates the error for a request that the API key has no permission for. It counts as an outage, so that background
+ * jobs wait for a corrected key. Unlike after an outage, the request has certainly not been carried out.
+ */
+export const createKeyForbiddenError = (provider: string) =>
+  new UnavailableError(
+    `The API key for the payment provider (${provider}) lacks a permission for this request.`,
+    { retryAfter: 5, isForbidden: true },
+  );
+export const isKeyForbidden = (error: unknown): boolean =>
+  error instanceof UnavailableError && error.data.isForbidden === true;
+
 export type RefusalReason = "unsigned" | "old" | "forged" | "malformed" | "unexpected";
 const REFUSAL_MESSAGES: Readonly<Record<RefusalReason, string>> = {
   unsigned: "The webhook has no signature that can be read.",

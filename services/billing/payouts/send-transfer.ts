@@ -3,7 +3,11 @@
  * connected account.
  */
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
-import { isUnknownAtProvider, ProviderRefusedError } from "../card-payments/errors.ts";
+import {
+  isKeyForbidden,
+  isUnknownAtProvider,
+  ProviderRefusedError,
+} from "../card-payments/errors.ts";
 import { PROVIDER_LANE } from "../card-payments/poll-job.ts";
 import { payments } from "../card-payments/repository.ts";
 import type { ProviderTransferDoc } from "../connected-accounts/model.ts";
@@ -65,13 +69,15 @@ export const sendTransferJob: JobKind<"billing", JobData> = {
         currency,
       })
       .catch((error: unknown) => {
-        // If this is a retry and the payment provider can't find the payment or the account, an earlier attempt may
-        // already have sent the money. The error is then rethrown instead of marking the transfer as failed, because a
-        // failed transfer would be paid out again.
-        const mayBeSent =
-          (attempts > 1 || lastError !== null) && isUnknownAtProvider(error);
-        if (error instanceof ProviderRefusedError && !mayBeSent)
-          return { failure: error.message };
+        // If the API key lacks a permission, or the payment provider can't find the payment or the account, billing
+        // can't see whether an earlier attempt has sent the money. So on a retry, the error is rethrown instead of
+        // marking the transfer as failed, because a failed transfer would be paid out again.
+        const isRetry = attempts > 1 || lastError !== null;
+        const isRejected =
+          isKeyForbidden(error) || isUnknownAtProvider(error)
+            ? !isRetry
+            : error instanceof ProviderRefusedError;
+        if (isRejected) return { failure: (error as Error).message };
         throw error;
       });
     return async (tx) => {

@@ -5,7 +5,11 @@ import { expectBooksToBalance } from "#harness/court";
 import { buildWorkSlot, Market } from "#harness/market";
 import type { Body, Person } from "#harness/product";
 import { PAYOUT_STATEMENT_TEXT } from "../../../sandbox/funds.ts";
-import { ProviderRefusedError } from "../../../services/billing/card-payments/errors.ts";
+import {
+  createKeyForbiddenError,
+  createProviderUnavailableError,
+  ProviderRefusedError,
+} from "../../../services/billing/card-payments/errors.ts";
 import { sendTransferJob } from "../../../services/billing/payouts/send-transfer.ts";
 import { entry, message, payee, payment } from "../../support/bank-files.ts";
 import { camt } from "../../support/camt.ts";
@@ -362,25 +366,25 @@ describe("payouts to tradespeople", () => {
       unsentTransfers: [{ status: "pending" }],
     });
     expect((await payByBank()).body.code).toBe("NOT_PAYABLE_BY_BANK");
-    const attemptWithoutAccount = (attempts: number, lastError = null) =>
+    const attempt = (error: Error, attempts: number, lastError = null) =>
       sendTransferJob.run(
         { data: { transferId: second.unsentTransfers[0].id }, attempts, lastError },
         {
           store: { db: world.client.db(`${world.env.DB_PREFIX}_billing`) },
-          deps: {
-            providerOf: () => ({
-              transfer: () =>
-                Promise.reject(new ProviderRefusedError("No such account.", true)),
-            }),
-          },
+          deps: { providerOf: () => ({ transfer: () => Promise.reject(error) }) },
         },
       );
-    // The rejection proves that no money was sent only on the first attempt, so later attempts must throw.
-    await expect(attemptWithoutAccount(1)).resolves.toBeInstanceOf(Function);
-    await expect(attemptWithoutAccount(2)).rejects.toThrow("No such account.");
-    await expect(attemptWithoutAccount(1, { code: "UNAVAILABLE" })).rejects.toThrow(
-      "No such account.",
-    );
+    // These rejections prove that no money was sent only on the first attempt, so later attempts must throw.
+    for (const error of [
+      new ProviderRefusedError("No such account.", true),
+      createKeyForbiddenError("stripe"),
+    ]) {
+      await expect(attempt(error, 1)).resolves.toBeInstanceOf(Function);
+      await expect(attempt(error, 2)).rejects.toBe(error);
+      await expect(attempt(error, 1, { code: "UNAVAILABLE" })).rejects.toBe(error);
+    }
+    const timeout = createProviderUnavailableError("stripe");
+    await expect(attempt(timeout, 1)).rejects.toBe(timeout);
     outage.mockRestore();
     await house.until(
       `/payout-runs/${second.id}`,

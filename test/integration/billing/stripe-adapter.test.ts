@@ -1,5 +1,6 @@
 /** Tests the Stripe adapter in the edge cases that Stripe's documentation warns of, against a stateful mock. */
 import { describe, expect, it } from "@jest/globals";
+import { isKeyForbidden } from "../../../services/billing/card-payments/errors.ts";
 import { retryWithNewKey } from "../../../services/billing/card-payments/fresh-key.ts";
 import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -84,6 +85,21 @@ describe("a 500 response that Stripe replays for the same idempotency key", () =
     ]);
   });
 });
+
+it.each([
+  ["forbidden", true],
+  ["down", false],
+])(
+  "a request that finds Stripe %s counts as an outage, which jobs retry (blames the key: %s)",
+  async (fate, isForbidden) => {
+    const ref = await createPaidPayment();
+    peer.fates.push(fate);
+    const error = await stripe
+      .refund({ ref, ...money, key: `refund/${fate}/1`, refundId: fate, attempt: 1 })
+      .catch((error) => error);
+    expect([error.code, isKeyForbidden(error)]).toEqual(["UNAVAILABLE", isForbidden]);
+  },
+);
 
 it("offers SEPA direct debit only for payments that are allowed to take several days", async () => {
   const [held, open] = [await start(), await start({ canWait: true })];

@@ -71,7 +71,7 @@ export class StripePeer {
    * The failures of the next requests: `down` returns 503, `busy` 429, and `cut` processes the request and then drops
    * the connection.
    */
-  readonly fates: ("down" | "busy" | "cut")[] = [];
+  readonly fates: ("down" | "busy" | "cut" | "forbidden")[] = [];
   /**
    * Makes the next POST return 500, before or after it has taken effect. Like Stripe, the mock repeats that response
    * for the same idempotency key.
@@ -143,6 +143,7 @@ export class StripePeer {
       return errorReply(401, "Invalid API Key provided");
     const failure = this.fates.shift();
     if (failure === "down") return errorReply(503, "Try again.");
+    if (failure === "forbidden") return errorReply(403, "The key lacks a permission.");
     if (failure === "busy") return errorReply(429, "Too many requests.");
     const key = headers["idempotency-key"];
     const text = body.toString();

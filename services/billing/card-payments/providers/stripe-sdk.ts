@@ -2,7 +2,11 @@
 import type Stripe from "stripe";
 import { getField } from "#backbone/basics";
 import { lazy, requirePackage } from "#shared/flow/lazy";
-import { createProviderUnavailableError, ProviderRefusedError } from "../errors.ts";
+import {
+  createKeyForbiddenError,
+  createProviderUnavailableError,
+  ProviderRefusedError,
+} from "../errors.ts";
 
 export const sdk = lazy(() => requirePackage<typeof Stripe>("stripe"));
 
@@ -20,6 +24,7 @@ export async function mapStripeErrors<T>(request: Promise<T>): Promise<T> {
     // `account_invalid` means that the connected account was disconnected from the platform.
     if (code === "resource_missing" || code === "account_invalid")
       throw new ProviderRefusedError(message, code === "resource_missing");
+    if (statusCode === 403) throw createKeyForbiddenError("stripe");
     // Detects an idempotency key that was already used for a different request. Stripe's v1 API reports this in the
     // error's type, and v2 in its code.
     const isKeyConflict =
@@ -27,10 +32,8 @@ export async function mapStripeErrors<T>(request: Promise<T>): Promise<T> {
       code === "idempotency_error";
     if (statusCode === 500 || isKeyConflict)
       throw createProviderUnavailableError("stripe", true, describeCause(error));
-    if (
-      error instanceof errors.StripeInvalidRequestError ||
-      error instanceof errors.StripeCardError
-    )
+    const rejections = [errors.StripeInvalidRequestError, errors.StripeCardError];
+    if (rejections.some((type) => error instanceof type))
       throw new ProviderRefusedError(message);
     throw createProviderUnavailableError("stripe", false, describeCause(error));
   }
