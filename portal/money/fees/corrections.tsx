@@ -46,7 +46,9 @@ function UnchargedDaysWarning({
     .filter(({ charged }) =>
       flats.some(({ id, lastDay }) => id === charged.unitId && !lastDay),
     )
-    .filter(({ charged, credited }) => credited < charged.amount)
+    .filter(
+      ({ charged, credited, isUnchanged }) => !isUnchanged && credited < charged.amount,
+    )
     .reduce((sum, { charged, recharges, removedDays = [charged] }) => {
       // Only `removedDays`, the days that the payer doesn't owe, are counted. The payer's remaining days may also lack
       // a new invoice, but only because a credit note covers them.
@@ -104,7 +106,7 @@ export function Corrections({
   const path = { id: useBuilding().id };
   const correctionsQuery = useApi("/buildings/{id}/fee-corrections", {
     path,
-    query: { runId },
+    query: { runId, askAllNotes: true },
   });
   const formatCharge = ({ name, from, to, amount }: Charge): string =>
     [name, `${formatDay(from)} – ${formatDay(to)}`, formatMoney(amount, currency)]
@@ -168,24 +170,27 @@ export function Corrections({
             </p>
           ))}
           <Rows>
-            {corrections.map(({ invoiceId, number, charged, credited, recharges }) => (
-              <Row
-                key={invoiceId}
-                title={[charged.unitName, number].filter(Boolean).join(" · ")}
-                href={`/app/invoices/${invoiceId}`}
-              >
-                <div>
-                  {t.charged}: {formatCharge(charged)}
-                  {credited > 0 &&
-                    ` · ${t.creditedAlready({ sum: formatMoney(credited, currency) })}`}
-                </div>
-                {recharges.map((recharge) => (
-                  <div key={recharge.from}>
-                    {t.instead}: {formatCharge(recharge)}
+            {corrections.map(
+              ({ invoiceId, number, charged, credited, recharges, isUnchanged }) => (
+                <Row
+                  key={invoiceId}
+                  title={[charged.unitName, number].filter(Boolean).join(" · ")}
+                  href={`/app/invoices/${invoiceId}`}
+                >
+                  <div>
+                    {t.charged}: {formatCharge(charged)}
+                    {credited > 0 &&
+                      ` · ${t.creditedAlready({ sum: formatMoney(credited, currency) })}`}
                   </div>
-                ))}
-              </Row>
-            ))}
+                  {isUnchanged && <div>{t.noteOpen}</div>}
+                  {recharges.map((recharge) => (
+                    <div key={recharge.from}>
+                      {t.instead}: {formatCharge(recharge)}
+                    </div>
+                  ))}
+                </Row>
+              ),
+            )}
           </Rows>
           {remainingCount > 0 && <p>{t.moreFollow({ count: remainingCount })}</p>}
         </>

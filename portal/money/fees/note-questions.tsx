@@ -1,5 +1,5 @@
 /**
- * Asks the manager how much of each credit note was a discount, when a correction replaces the note's invoice. A credit
+ * Asks the manager how much of each credit note was a discount, when a flat's days or price have changed. A credit
  * note itself doesn't record whether it was a discount or made up for an overcharge.
  */
 import type { VNode } from "preact";
@@ -24,11 +24,11 @@ export function toNoteAnswers(
   corrections: readonly Correction[],
   currency: string,
   getAnswer: (id: string) => string | undefined,
-): { discounts: string[] } {
+): { discounts: string[]; askAllNotes: true } {
   const discounts = corrections.flatMap(({ notes = [] }) =>
     notes.map(({ id }) => `${id}:${toMinorUnits(getAnswer(id) ?? "0", currency)}`),
   );
-  return { discounts };
+  return { discounts, askAllNotes: true };
 }
 
 export function CreditNoteQuestions(props: {
@@ -78,7 +78,9 @@ export function CreditNoteQuestions(props: {
         </fieldset>
       ))}
       <div role="status">
-        {charges && `${t.instead}: ${charges.join(", ") || formatMoney(0, currency)}`}
+        {result?.isUnchanged
+          ? t.invoiceStays
+          : charges && `${t.instead}: ${charges.join(", ") || formatMoney(0, currency)}`}
       </div>
     </div>
   );

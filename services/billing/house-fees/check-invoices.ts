@@ -23,6 +23,8 @@ export interface CheckedInvoice {
   isInForce: boolean;
 }
 
+export const NO_CONFIRMED_NOTES = { ids: [], amount: 0, discount: 0 };
+
 export function checkPayers(
   { units }: Pricing,
   activeInvoices: readonly FeeInvoice[],
@@ -59,7 +61,8 @@ export function checkPayers(
 /**
  * Returns how much of an invoice's credit notes was a discount, as opposed to the reversal of an overcharge. The
  * correct price tells which it was. For example, take an invoice of €340 with a credit note of €30. If the correct
- * price is €340, the discount is €30. If it is €310, the discount is 0.
+ * price is €340, the discount is €30. If it is €310, the discount is 0. Credit notes that a manager has answered for
+ * count as answered.
  * @returns undefined if the correct price fits neither case
  * @throws the errors of `priceDays`
  */
@@ -72,9 +75,12 @@ export function findDiscount(
   // Allows a rounding difference of one cent (minor unit) if the invoice covers only part of a period. Earlier releases
   // rounded the period's amount before they prorated it.
   const tolerance = countDays(period) < countDays(periodSpan) ? 1 : 0;
-  return [0, credited, goodwill].find(
-    (discount) => Math.abs(total - credited + rebate + discount - price) <= tolerance,
-  );
+  const confirmed = invoice.confirmedNotes ?? NO_CONFIRMED_NOTES;
+  return [0, credited - confirmed.amount, goodwill]
+    .map((guess) => confirmed.discount + guess)
+    .find(
+      (discount) => Math.abs(total - credited + rebate + discount - price) <= tolerance,
+    );
 }
 
 /**
@@ -83,6 +89,17 @@ export function findDiscount(
  */
 export const isMispriced = (pricing: Pricing, invoice: FeeInvoice): boolean =>
   findDiscount(pricing, invoice) === undefined;
+
+/**
+ * Returns whether the price differs from what the invoice has charged before its unconfirmed credit notes.
+ * @throws the errors of `priceDays`
+ */
+export const hasPriceChanged = (pricing: Pricing, invoice: FeeInvoice): boolean =>
+  isMispriced(pricing, {
+    ...invoice,
+    credited: invoice.confirmedNotes?.amount ?? 0,
+    goodwill: 0,
+  });
 
 /**
  * Estimates how much of an invoice's credit notes was a discount, when the fee's price has changed since. First it
@@ -95,15 +112,16 @@ export function estimateDiscount(
   pricings: readonly Pricing[],
 ): number {
   const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
+  const { amount, discount } = invoice.confirmedNotes ?? NO_CONFIRMED_NOTES;
   try {
     const overcharges = pricings.map(
-      ({ priceDays }) => total + rebate - priceDays(unitId, period),
+      ({ priceDays }) => total + rebate - (amount - discount) - priceDays(unitId, period),
     );
-    return Math.max(goodwill, credited - Math.max(0, ...overcharges));
+    return discount + Math.max(goodwill, credited - amount - Math.max(0, ...overcharges));
   } catch (error) {
     // The old price can't be computed, so the overcharge is unknown. The discount is then `goodwill`, the sum of the
     // credit notes that are not marked as a mistake.
-    if (isAppError(error)) return goodwill;
+    if (isAppError(error)) return discount + goodwill;
     throw error;
   }
 }

@@ -124,6 +124,12 @@ const correctionParams = {
       },
     ),
   ),
+  askAllNotes: Type.Optional(
+    Type.Boolean({
+      description:
+        "Lists in `notes` every unconfirmed credit note of a unit whose days or price have changed, even if its invoice looks right. Send it with both the preview and the correction, which then needs `discounts`.",
+    }),
+  ),
 };
 
 export const feeActions = {

@@ -1,23 +1,24 @@
-import type { Tx } from "#backbone";
 import { type Refusal, toRefusal } from "#shared/domain/refusal";
 import type { DbOrTx } from "#shared/mongo/collection";
-import { type InvoiceDoc, toDiscardedDraft } from "../invoices/model.ts";
-import { invoiceWords } from "../invoices/pdf/words.ts";
-import { invoices, saveInvoice } from "../invoices/repository.ts";
-import { issueAll } from "../issuing/issue.ts";
-import { issueCredits } from "../issuing/issue-credit.ts";
-import { suspendWriteOffs } from "../payers/write-off.ts";
+import { invoices } from "../invoices/repository.ts";
 import {
   type CheckedInvoice,
   checkPayers,
   estimateDiscount,
   findDiscount,
+  hasPriceChanged,
   isMispriced,
   listRecharges,
 } from "./check-invoices.ts";
-import { decideNotes, type NoteAnswers, type NoteDecision } from "./credit-notes.ts";
+import {
+  decideNotes,
+  type NoteAnswers,
+  type NoteDecision,
+  parseDiscounts,
+} from "./credit-notes.ts";
+import { applyAnswers, listNoteQuestions, type RunInvoices } from "./note-questions.ts";
 import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
-import { listNewlyOwedCharges, Rebates, type ReplacedInvoice } from "./rebates.ts";
+import { listNewlyOwedCharges, Rebates } from "./rebates.ts";
 import {
   isBeingOrWasCancelled,
   loadActiveInvoices,
@@ -26,7 +27,6 @@ import {
   type RunDoc,
   runs,
 } from "./repository.ts";
-import { type BillingContext, buildDrafts, reviseRun } from "./run.ts";
 import {
   type BillableUnit,
   type FeeHistory,
@@ -60,6 +60,10 @@ export interface Correction extends NoteDecision {
   setOff?: number;
   /** The charges that replace the wrong invoice. */
   recharges: Charge[];
+  /** Set if the invoice is only listed to ask about `notes`, and is not replaced. */
+  isUnchanged?: true;
+  /** The unit's invoices with the manager's new answers, which are stored together with the correction. */
+  answered?: RunInvoices[];
   run: RunDoc;
   plan: PlanDoc;
 }
@@ -140,7 +144,7 @@ export async function findCorrections(
     if (!plan) continue;
     const activeInvoices = await loadActiveInvoices(invoices(source), run);
     const replacedInvoices = await loadReplacedInvoices(invoices(source), run);
-    const result = checkRun(
+    const result = (answers.askAllNotes ? checkRunAndNotes : checkRun)(
       { run, plan, activeInvoices, replacedInvoices, answers },
       listUnits(plan.payer),
       !!runId,
@@ -151,17 +155,72 @@ export async function findCorrections(
   return { corrections, unpriced };
 }
 
-interface RunInvoices extends Pick<Correction, "run" | "plan"> {
-  activeInvoices: readonly FeeInvoice[];
-  replacedInvoices: readonly ReplacedInvoice[];
+interface CheckedRun extends RunInvoices, Pick<Correction, "run" | "plan"> {
   answers: NoteAnswers;
 }
 
-function checkRun(
-  { run, plan, activeInvoices, replacedInvoices, answers }: RunInvoices,
+/**
+ * Checks a run, and also asks about every unconfirmed credit note of a unit whose days or price have changed. The
+ * questions are chosen without the answers, so that the preview and the correction have the same ones.
+ */
+function checkRunAndNotes(
+  checkedRun: CheckedRun,
   units: readonly BillableUnit[],
   isRunRequested: boolean,
 ): CheckResult {
+  const { run, plan, answers } = checkedRun;
+  const check = (runInvoices: RunInvoices) =>
+    checkRun(
+      { ...runInvoices, run, plan, answers: { askAllNotes: true } },
+      units,
+      isRunRequested,
+    );
+  const guess = check(checkedRun);
+  const questions = listNoteQuestions(
+    checkedRun,
+    [...guess.corrections.map(({ invoice }) => invoice), ...guess.changedInvoices],
+    new Map(parseDiscounts(answers)),
+  );
+  const allAnswered = questions.flatMap(({ answered }) => answered ?? []);
+  const { corrections, unpriced } = allAnswered[0]
+    ? check(applyAnswers(checkedRun, allAnswered))
+    : guess;
+  const correctedIds = new Set(corrections.map(({ invoice }) => invoice._id));
+  const unchanged = questions
+    .filter(({ invoice }) => !correctedIds.has(invoice._id))
+    .map(({ invoice }): Correction => {
+      const unitName = units.find(({ unitId }) => unitId === invoice.unitId)?.name ?? "";
+      return {
+        invoice,
+        unitName,
+        grant: { granted: 0 },
+        recharges: [],
+        isUnchanged: true,
+        run,
+        plan,
+      };
+    });
+  const questionsByUnit = Map.groupBy(questions, ({ invoice }) => invoice.unitId);
+  return {
+    corrections: [...unchanged, ...corrections].map((correction) => {
+      const { _id, unitId } = correction.invoice;
+      const unitQuestions = questionsByUnit.get(unitId) ?? [];
+      return {
+        ...correction,
+        notes: unitQuestions.find(({ invoice }) => invoice._id === _id)?.notes ?? [],
+        answered: unitQuestions.flatMap(({ answered }) => answered ?? []),
+      };
+    }),
+    unpriced,
+  };
+}
+
+/** @returns the corrections, and the invoices whose new days or price a credit note may hide (`changedInvoices`) */
+function checkRun(
+  { run, plan, activeInvoices, replacedInvoices, answers }: CheckedRun,
+  units: readonly BillableUnit[],
+  isRunRequested: boolean,
+): CheckResult & { changedInvoices: FeeInvoice[] } {
   const buildPricing = (amount: number, pricedUnits = units): Pricing =>
     pricePeriod({ ...plan, amount }, run.period, pricedUnits, activeInvoices);
   const { formerAmounts = [] } = plan;
@@ -185,6 +244,7 @@ function checkRun(
   const lastChangeTime = findLastUnitChangeTime(pricing);
   const rebates = new Rebates(pricing, activeInvoices, replacedInvoices);
   const result: CheckResult = { corrections: [], unpriced: [] };
+  const changedInvoices: FeeInvoice[] = [];
   function tryAddCorrection(
     find: () => Omit<Correction, "run" | "plan"> | undefined,
   ): void {
@@ -237,9 +297,14 @@ function checkRun(
           wasCreatedWhileUnitRemoved(invoice, pricing));
       if (!isWrong && !mayBeRepriced) return undefined;
       const matchingPricing = findMatchingPricing(invoice);
-      return isWrong || isMispriced(matchingPricing, invoice)
-        ? buildCorrection(checkedInvoice, matchingPricing)
-        : undefined;
+      if (isWrong || isMispriced(matchingPricing, invoice))
+        return buildCorrection(checkedInvoice, matchingPricing);
+      if (
+        answers.askAllNotes &&
+        [pricing, ...formerPricings].every((prices) => hasPriceChanged(prices, invoice))
+      )
+        changedInvoices.push(invoice);
+      return undefined;
     });
   for (const invoice of isBeingOrWasCancelled(run) ? [] : replacedInvoices)
     tryAddCorrection(() => {
@@ -249,14 +314,19 @@ function checkRun(
         listNewlyOwedCharges(unit, pricing, invoice, activeInvoices).length === 0
       )
         return undefined;
-      const matchingPricing = findMatchingPricing({ ...invoice, credited: 0 });
+      changedInvoices.push(invoice);
+      const matchingPricing = findMatchingPricing({
+        ...invoice,
+        credited: 0,
+        confirmedNotes: undefined,
+      });
       const recharges = rebates.deduct(
         listNewlyOwedCharges(unit, matchingPricing, invoice, activeInvoices),
       );
       const grant = { granted: invoice.granted };
       return recharges[0] && { invoice, unitName: unit.name, grant, recharges };
     });
-  // A payer may have a discount that no invoice deducts yet. To deduct it, one of the payer's correct invoices is
+  // A payer's invoices may deduct less or more than the confirmed discount. One of the payer's correct invoices is then
   // replaced too. Units that already have a correction are skipped, so that the list of corrected invoices doesn't
   // depend on the `discounts` in the request.
   const correctedUnitIds = new Set(
@@ -272,114 +342,11 @@ function checkRun(
       if (
         !part ||
         correctedUnitIds.has(unitId) ||
-        !rebates.hasUnusedDiscount(unitId, part.holder)
+        !rebates.needsOtherRebate(invoice, part.holder)
       )
         return undefined;
       correctedUnitIds.add(unitId);
       return buildCorrection(candidate, findMatchingPricing(invoice));
     });
-  return result;
-}
-
-/**
- * Applies the corrections. A wrong draft is replaced by new drafts. A wrong invoice is cancelled with a credit note and
- * replaced by new invoices. The ledger records these on the day of the wrong invoice, or on the first open day if that
- * day is closed.
- * @returns the credit notes, and the new invoices and drafts
- */
-export async function applyCorrections(
-  tx: Tx<"billing">,
-  billing: BillingContext,
-  corrections: readonly Correction[],
-): Promise<InvoiceDoc[]> {
-  const revisedRuns = new Map<string, RunDoc>();
-  const newDocuments: InvoiceDoc[] = [];
-  for (const { invoice, grant, recharges, plan, run: originalRun } of corrections) {
-    const wrongInvoice = (await invoices(tx).findOne({ _id: invoice._id })) as InvoiceDoc;
-    const isDraft = wrongInvoice.status === "draft";
-    const run = await reviseRun(
-      tx,
-      {
-        ...(revisedRuns.get(originalRun._id) ?? originalRun),
-        ...(!isDraft && { hasReplaced: true }),
-      },
-      isDraft,
-    );
-    revisedRuns.set(run._id, run);
-    const chargingContext = { ...billing, plan, period: run.period };
-    const charges = recharges.map((charge) =>
-      isDraft ? charge : { ...charge, replaces: invoice },
-    );
-    const drafts = buildDrafts(chargingContext, charges, tx.now, run.version).map(
-      (draft) => ({
-        ...draft,
-        runId: run._id,
-      }),
-    );
-    newDocuments.push(
-      ...(isDraft
-        ? await replaceDraft(tx, wrongInvoice, drafts)
-        : await replaceInvoice(tx, { ...wrongInvoice, ...grant }, drafts, billing)),
-    );
-  }
-  return newDocuments;
-}
-
-/**
- * Stores the fee plan's current amount on a run (one period's batch of invoices) after all its invoices were corrected.
- * Later corrections then know that the plan's older amounts don't apply to this period.
- */
-export async function storeRunAmount(
-  tx: Tx<"billing">,
-  { id: buildingId, runId }: { id: string; runId: string },
-): Promise<void> {
-  const run = await runs(tx).findOne({ _id: runId, buildingId });
-  const plan = run && (await plans(tx).findOne({ _id: run.planId }));
-  if (plan) await runs(tx).updateOne({ _id: runId }, { $set: { amount: plan.amount } });
-}
-
-async function replaceDraft(
-  tx: Tx<"billing">,
-  wrongDraft: InvoiceDoc,
-  drafts: InvoiceDoc[],
-): Promise<InvoiceDoc[]> {
-  await saveInvoice(tx, toDiscardedDraft(wrongDraft, tx.now));
-  if (drafts.length > 0) await invoices(tx).insertMany(drafts);
-  return drafts;
-}
-
-async function cancelInvoice(
-  tx: Tx<"billing">,
-  wrongInvoice: InvoiceDoc,
-): Promise<InvoiceDoc[]> {
-  const reason = invoiceWords(wrongInvoice.language).otherDays({
-    fee: wrongInvoice.lines[0]?.text ?? "",
-  });
-  await suspendWriteOffs(tx, wrongInvoice);
-  await invoices(tx).updateOne(
-    { _id: wrongInvoice._id },
-    {
-      $set: {
-        granted: wrongInvoice.granted ?? 0,
-        ...(wrongInvoice.isDiscountConfirmed && { isDiscountConfirmed: true }),
-        ...(wrongInvoice.mistake && { mistake: wrongInvoice.mistake }),
-        ...(wrongInvoice.undecidedNoteIds && {
-          undecidedNoteIds: wrongInvoice.undecidedNoteIds,
-        }),
-      },
-    },
-  );
-  return issueCredits(tx, [wrongInvoice], { reason, isMistake: true });
-}
-
-async function replaceInvoice(
-  tx: Tx<"billing">,
-  wrongInvoice: InvoiceDoc,
-  drafts: InvoiceDoc[],
-  { settings }: BillingContext,
-): Promise<InvoiceDoc[]> {
-  const notes =
-    wrongInvoice.status === "void" ? [] : await cancelInvoice(tx, wrongInvoice);
-  if (drafts.length === 0) return notes;
-  return [...notes, ...(await issueAll(tx, { settings, kind: "invoice", drafts }))];
+  return { ...result, changedInvoices };
 }

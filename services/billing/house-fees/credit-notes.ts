@@ -16,6 +16,7 @@ export interface NoteAnswers {
   usedNoteIds?: string[] | undefined;
   keptNoteIds?: string[] | undefined;
   discounts?: string[] | undefined;
+  askAllNotes?: boolean | undefined;
 }
 
 /** Returns pairs of a credit note's id and its discount in minor units. */
@@ -36,7 +37,7 @@ export interface NoteDecision {
   question?: { removedDays: Span[]; creditNotes: (CreditNote & { isUsed: boolean })[] };
 }
 
-const sumNotes = (notes: readonly CreditNote[]): number =>
+export const sumNotes = (notes: readonly CreditNote[]): number =>
   notes.reduce((sum, { amount }) => sum + amount, 0);
 
 /**
@@ -83,8 +84,15 @@ export function decideNotes(
   // invoice, so if no such invoice is found, the amount is taken from this invoice.
   const legacyRebate = previousInvoice ? 0 : rebate;
   const discounts = new Map(parseDiscounts(answers));
-  if (notes.length > 0 && notes.every(({ id }) => discounts.has(id))) {
-    const discount = notes.reduce((sum, { id }) => sum + (discounts.get(id) ?? 0), 0);
+  const { confirmedNotes } = invoice;
+  if (
+    (notes.length > 0 || confirmedNotes) &&
+    notes.every(({ id }) => discounts.has(id))
+  ) {
+    const discount = notes.reduce(
+      (sum, { id }) => sum + (discounts.get(id) ?? 0),
+      confirmedNotes?.discount ?? 0,
+    );
     // An earlier correction guessed that the credit notes of the replaced invoice (`inheritedNotes`) were discounts.
     // The manager has now entered the real discounts, so the guessed amount is subtracted.
     const guessedDiscount = Math.min(rebate, sumNotes(inheritedNotes));

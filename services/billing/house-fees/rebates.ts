@@ -8,7 +8,7 @@ import { countDays, intersect, type Span, subtractSpans } from "./calendar.ts";
 import { type Holder, listHolderDays } from "./holders.ts";
 import { findChargedHolders } from "./identity.ts";
 import type { Charge, Pricing } from "./plan.ts";
-import type { BillableUnit, FeeInvoice } from "./unit-history.ts";
+import type { BillableUnit, CreditNote, FeeInvoice } from "./unit-history.ts";
 
 /** The discount that the credit notes of a fee invoice have granted to its payer. */
 export interface GrantedDiscount
@@ -22,6 +22,8 @@ export interface ReplacedInvoice extends FeeInvoice, GrantedDiscount {
    * left out.
    */
   days: Span[];
+  /** The credit notes that the invoice had before it was cancelled, except `confirmedNotes`. */
+  ownNotes?: readonly CreditNote[];
 }
 
 /** Returns the days of an invoice that its payer does not owe, for example the days after a sale. */
@@ -86,7 +88,7 @@ export class Rebates {
     { mistake, isDiscountConfirmed }: Partial<GrantedDiscount> = {},
   ): void {
     const { unitId } = invoice;
-    if (granted !== 0 || mistake)
+    if (granted !== 0 || mistake || invoice.confirmedNotes)
       this.#entries.set(unitId, [
         ...(this.#entries.get(unitId) ?? []),
         {
@@ -99,17 +101,21 @@ export class Rebates {
   }
 
   /**
-   * Returns whether a payer has a discount that a manager has confirmed, and that no invoice or draft deducts yet.
+   * Returns whether a payer's invoice must be replaced to deduct the discounts that a manager has confirmed. Either a
+   * discount is not deducted yet, or the invoice deducts a guess that the manager's answer has lowered.
    * @throws the errors of `priceDays`
    */
-  hasUnusedDiscount(unitId: string, holder: Holder): boolean {
+  needsOtherRebate({ unitId, rebate = 0 }: FeeInvoice, holder: Holder): boolean {
     const unit = this.#units.get(unitId);
     if (!unit) return false;
     const payerEntries = this.#findEntries(unit, holder);
-    return (
-      payerEntries.some(({ isDiscountConfirmed }) => isDiscountConfirmed) &&
-      this.#sumRemaining(unit, payerEntries) > 0
+    const confirmed = payerEntries.filter(
+      ({ isDiscountConfirmed }) => isDiscountConfirmed,
     );
+    if (confirmed.length === 0) return false;
+    const remaining = this.#sumRemaining(unit, payerEntries);
+    const hasReplacedGuess = confirmed.some(({ invoice }) => invoice.confirmedNotes);
+    return remaining > 0 || (remaining < 0 && rebate > 0 && hasReplacedGuess);
   }
 
   #findEntries(

@@ -79,6 +79,7 @@ const FEE_INVOICE_FIELDS = {
   mistake: 1,
   isDiscountConfirmed: 1,
   undecidedNoteIds: 1,
+  confirmedNotes: 1,
 };
 const OLDEST_FIRST = { projection: FEE_INVOICE_FIELDS, sort: { _id: 1 } };
 
@@ -118,6 +119,11 @@ const toNote = ({ _id, number, lines, total, isMistake }: InvoiceDoc): CreditNot
   isMistake: isMistake === true,
 });
 
+const omitConfirmed = (
+  notes: readonly InvoiceDoc[],
+  { confirmedNotes }: FeeInvoice,
+): InvoiceDoc[] => notes.filter(({ _id }) => !confirmedNotes?.ids.includes(_id));
+
 /**
  * Loads the drafts and invoices of a fee run (one period's batch of invoices), together with their credit notes.
  * Discarded drafts and cancelled invoices are left out.
@@ -136,14 +142,15 @@ export async function loadActiveInvoices(
   const byInvoice = Map.groupBy(notes, ({ corrects }) => corrects?.id);
   return docs.flatMap(toFeeInvoice).map((invoice) => {
     const invoiceNotes = byInvoice.get(invoice._id) ?? [];
-    const goodwill = invoiceNotes.reduce(
+    const openNotes = omitConfirmed(invoiceNotes, invoice);
+    const goodwill = openNotes.reduce(
       (sum, note) => sum + (note.isMistake ? 0 : note.total),
       0,
     );
     return {
       ...invoice,
       goodwill,
-      notes: invoiceNotes.map(toNote),
+      notes: openNotes.map(toNote),
       creditedAt: invoiceNotes.at(-1)?.createdAt,
     };
   });
@@ -160,8 +167,9 @@ export async function loadReplacedInvoices(
   if (!run?.hasReplaced) return [];
   const cancelledFilter = { runId: run._id, status: "void", number: { $ne: null } };
   const docs = await invoices.find(cancelledFilter, OLDEST_FIRST).toArray();
-  const $in = docs.flatMap(({ undecidedNoteIds = [] }) => undecidedNoteIds);
-  const notes = $in.length > 0 ? await loadNotes(invoices, { _id: { $in } }) : [];
+  const $in = docs.map(({ _id }) => _id);
+  const notes = await loadNotes(invoices, { "subject.id": { $in } });
+  const byInvoice = Map.groupBy(notes, ({ corrects }) => corrects?.id);
   return [...Map.groupBy(docs, ({ unitId }) => unitId).values()].flatMap((unitInvoices) =>
     unitInvoices.flatMap(({ granted, ...invoice }, index) => {
       const laterPeriods = unitInvoices
@@ -175,6 +183,11 @@ export async function loadReplacedInvoices(
             notes: notes
               .filter(({ _id }) => invoice.undecidedNoteIds?.includes(_id))
               .map(toNote),
+            // The last credit note is the one with which the correction has cancelled the invoice.
+            ownNotes: omitConfirmed(
+              byInvoice.get(invoice._id)?.slice(0, -1) ?? [],
+              feeInvoice,
+            ).map(toNote),
             days: subtractSpans(feeInvoice.period, laterPeriods),
           }));
     }),

@@ -311,6 +311,12 @@ export const correctionFields = {
           },
         ),
       ),
+      isUnchanged: Type.Optional(
+        Type.Boolean({
+          description:
+            "Only with `askAllNotes`: the invoice is listed for its `notes`, and is not replaced unless their `discounts` change an amount.",
+        }),
+      ),
       recharges: Type.Array(ChargeSchema, {
         description: "The charges that replace the wrong invoice.",
       }),

@@ -3,7 +3,9 @@
  * effective date applies from that date. A change without a date normally skips the periods that had already ended or
  * been invoiced, so that fees which were already owed stay the same. This file does not access the database.
  */
+
 import type { Change, History } from "#shared/value-history";
+import type { InvoiceDoc } from "../invoices/model.ts";
 import { dayBefore, type Span, subtractSpans } from "./calendar.ts";
 import { type Holder, listHolderDays } from "./holders.ts";
 import { findChargedHolders, type InvoiceAddressee } from "./identity.ts";
@@ -250,11 +252,12 @@ export interface FeeInvoice extends InvoiceAddressee {
   number: string | null;
   total: number;
   credited?: number;
-  /** The part of `credited` that comes from credit notes that are not marked as a mistake. */
+  confirmedNotes?: InvoiceDoc["confirmedNotes"] | undefined;
+  /** The sum of the `notes` that are not marked as a mistake. */
   goodwill?: number;
   /**
-   * The invoice's credit notes. For a replaced invoice, these are only the notes for which no manager has said whether
-   * they are a discount.
+   * The invoice's credit notes, except `confirmedNotes`. For a replaced invoice, these are only the notes for which no
+   * manager has said whether they are a discount.
    */
   notes?: readonly CreditNote[];
   /** When the invoice's latest credit note was created. */

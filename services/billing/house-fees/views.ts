@@ -26,6 +26,7 @@ export const viewCorrection =
       charged: { unitId, unitName, payerId, name: buyer.name, ...period, amount: total },
       credited: invoice.credited ?? 0,
       ...(setOff > 0 && { setOff }),
+      ...(correction.isUnchanged && { isUnchanged: true }),
       ...question,
       ...(notes?.[0] && { notes }),
       recharges: recharges.map(viewCharge(names)),

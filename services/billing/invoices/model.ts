@@ -112,6 +112,11 @@ export interface InvoiceDoc extends ResourceDoc {
   /** Set if a manager has entered the discounts that make up `granted`, so that the amount is not a guess. */
   isDiscountConfirmed?: true;
   /**
+   * The fee invoice's credit notes that a manager has answered for: their ids, their sum, and how much of that sum is a
+   * discount. An invoice that stays valid keeps the answer here, so that nobody is asked again.
+   */
+  confirmedNotes?: { ids: string[]; amount: number; discount: number };
+  /**
    * The sum of the payments that are allocated to the invoice. It equals `paid`, unless a node of an earlier release
    * has changed `paid`.
    */

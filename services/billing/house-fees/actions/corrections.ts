@@ -3,12 +3,11 @@ import type { LoadContext } from "../../invoices/load-settings.ts";
 import { checkManages, invoices } from "../../invoices/repository.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { issuingGroup } from "../../issuing/issue.ts";
+import { applyCorrections, storeRunAmount } from "../apply-corrections.ts";
 import {
-  applyCorrections,
   type Correction,
   findCorrections,
   MAX_CORRECTIONS_PER_REQUEST,
-  storeRunAmount,
 } from "../corrections.ts";
 import { type NoteAnswers, parseDiscounts } from "../credit-notes.ts";
 import { NoteAnswerInvalidError } from "../errors.ts";
@@ -48,8 +47,8 @@ async function checkNoteAnswers(
 }
 
 /**
- * Checks that the request's `discounts`, if it has any, give an amount for every credit note of the invoices to
- * correct. A note can be missing if it was issued after the manager saw the preview.
+ * Checks that the request's `discounts` give an amount for every credit note of the invoices to correct, if it has
+ * `discounts` or `askAllNotes`. A note can be missing if it was issued after the manager saw the preview.
  * @throws NoteAnswerInvalidError
  */
 function checkAllAnswered(
@@ -58,7 +57,10 @@ function checkAllAnswered(
 ): void {
   const discountsByNoteId = new Map(parseDiscounts(answers));
   const notes = corrections.flatMap(({ notes = [] }) => notes);
-  if (answers.discounts && notes.some(({ id }) => !discountsByNoteId.has(id)))
+  if (
+    (answers.discounts || answers.askAllNotes) &&
+    notes.some(({ id }) => !discountsByNoteId.has(id))
+  )
     throw new NoteAnswerInvalidError();
 }
 
