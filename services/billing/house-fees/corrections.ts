@@ -293,6 +293,7 @@ function checkRun(
       const mayBeRepriced =
         issuedAt &&
         (isRunRequested ||
+          invoice.confirmedNotes ||
           issuedAt.getTime() <= lastChangeTime ||
           wasCreatedWhileUnitRemoved(invoice, pricing));
       if (!isWrong && !mayBeRepriced) return undefined;

@@ -85,6 +85,25 @@ it.each([
   },
 );
 
+it("with askAllNotes, an answer also corrects an invoice that stays right in its days, while other days are added", async () => {
+  const house = await openHouse({ payer: "tenant", amount: 31_000 });
+  const { contactId: id } = await house.addFlat("A1", { name: "Ann" });
+  await house.charge("2025-03");
+  await records("updateContact", { id, to: "2025-03-18" });
+  await house.correct();
+  const invoice = (await house.invoices()).at(-1);
+  const note = await bill("creditInvoice", {
+    id: invoice.id,
+    amount: 5_000,
+    reason: "Agreed",
+  });
+  await records("updateContact", { id, to: "2025-03-29" });
+  expect(
+    await correctAll(house, new Map([[note.id, 1_000]]), { askAllNotes: true }),
+  ).toEqual([note.id]);
+  expect(await house.balances()).toEqual(["Ann 28000"]);
+});
+
 it("rejects a fee correction if a credit note's discount is missing, is given twice, or exceeds the credit note", async () => {
   const house = await openHouse();
   const { contactId } = await house.addFlat("A1", { name: "Ann" });
@@ -177,9 +196,9 @@ function computeDebts({ basis, amount, lastDay, shareFrom, notes }) {
   ];
 }
 
-it.each(histories)(
-  "with a fee plan by %s, both tenants' debts match an independent day-by-day calculation after the changes %j and %j",
-  async (basis, first, steps) => {
+it.each(histories.map((history, index) => [...history, index % 2 === 1]))(
+  "with a fee plan by %s, both tenants' debts match an independent day-by-day calculation after the changes %j and %j (askAllNotes: %s)",
+  async (basis, first, steps, askAllNotes) => {
     const facts = {
       basis,
       amount: 62_000,
@@ -198,7 +217,7 @@ it.each(histories)(
     const toDate = (day) => `2025-03-${String(day).padStart(2, "0")}`;
     async function correct(more = {}) {
       const discounts = new Map(facts.notes.map(({ id, discount }) => [id, discount]));
-      for (const id of await correctAll(house, discounts, more)) {
+      for (const id of await correctAll(house, discounts, { ...more, askAllNotes })) {
         const note = facts.notes.find((note) => note.id === id);
         expect(note.wasAsked).toBeUndefined();
         note.wasAsked = true;
