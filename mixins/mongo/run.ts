@@ -114,13 +114,15 @@ export class CallbackRun {
     writes.mayDefer = false;
     if (writes.hasDeferred && usesQueue) {
       writes.disableDeferring();
+      writes.isSentForAdapter = true;
       attempt.flush();
     }
     attempt.isWriteOnly = false;
     attempt.batch?.writeAnything();
     attempt.preloaded = undefined;
-    // A command on the raw session would overtake an insert that is buffered, or that is still on its way to MongoDB.
-    if (!usesQueue && (writes.hasDeferred || (writes.isSpeculative && !queue.failure))) {
+    // A command on the raw session would overtake an insert that is buffered, or that an adapter is still sending.
+    const isSending = writes.isSentForAdapter && writes.isSpeculative && !queue.failure;
+    if (!usesQueue && (writes.hasDeferred || isSending)) {
       const databaseName = writes.disableDeferring();
       warnOnce(
         "BACKBONE_FUNCTION_REPEATED",

@@ -70,6 +70,8 @@ export class WriteBuffer {
   readonly #byNamespace = new Map<string, CollectionWrites>();
   /** Whether the buffer has awaited inserts. */
   hasDeferred = false;
+  /** Whether awaited inserts were taken from the buffer because a moleculer-db adapter has joined the transaction. */
+  isSentForAdapter = false;
   /** The database of the last awaited insert that was buffered. */
   #deferredInsertDb: Db | undefined;
   /**

@@ -279,27 +279,35 @@ it("passing a URI to the adapter causes a warning that does not reveal the passw
   ]);
 });
 
-it.each([
-  ["the adapter", ({ adapter }) => adapter.count()],
-  ["tx", (_, tx) => tx.collection("prices").countDocuments({})],
-])(
-  "a read with tx.session sees an awaited insert while a read through %s is sending it",
-  async (_, read) => {
-    const products = await startProducts();
-    const { broker, db } = products;
-    const prices = broker.backbone.client.db(db.databaseName).collection("prices");
-    const [, count] = await broker
-      .getLocalService("products")
-      .transaction(null, async (tx) => {
-        await tx.collection("prices").insertOne({ euros: 3 });
-        return Promise.all([
-          read(products, tx),
-          prices.countDocuments({}, { session: tx.session }),
-        ]);
-      });
-    expect([count, await prices.countDocuments()]).toEqual([1, 1]);
-  },
-);
+it("a read with tx.session sees an awaited insert while the adapter is sending it", async () => {
+  const { broker, db, adapter } = await startProducts();
+  const prices = broker.backbone.client.db(db.databaseName).collection("prices");
+  const [, count] = await broker
+    .getLocalService("products")
+    .transaction(null, async (tx) => {
+      await tx.collection("prices").insertOne({ euros: 3 });
+      return Promise.all([
+        adapter.count(),
+        prices.countDocuments({}, { session: tx.session }),
+      ]);
+    });
+  expect([count, await prices.countDocuments()]).toEqual([1, 1]);
+});
+
+it("an import from an iterator keeps its rows if it uses tx.session while a read through tx is sending them", async () => {
+  const { broker, db } = await startProducts();
+  const rows = [{ euros: 3 }, { euros: 4 }].values();
+  const counts = await broker
+    .getLocalService("products")
+    .transaction(null, async (tx) => {
+      for (const row of rows) await tx.collection("prices").insertOne(row);
+      return Promise.all([
+        tx.collection("prices").countDocuments({}),
+        tx.db.collection("prices").countDocuments({}, { session: tx.session }),
+      ]);
+    });
+  expect([...counts, await db.collection("prices").countDocuments()]).toEqual([2, 2, 2]);
+});
 
 it("a function runs once if it uses adapters in parallel after an insert, and tx.session after them", async () => {
   const { broker, db, adapter } = await startProducts();
