@@ -9,7 +9,7 @@ export const onUserDeleted = {
     const { userId, version } = payload;
     const person = await people(tx).findOne({ _id: userId });
     await people(tx).deleteOne({ _id: userId });
-    await people(tx).insertOne(createTombstone(userId, version));
+    people(tx).later.insertOne(createTombstone(userId, version));
     await forgetPerson(tx, userId, person?.email);
     await tx.schedule(buildSecondErasureJob(userId, tx.now));
   },
