@@ -7,6 +7,7 @@ import { SetupError } from "#backbone";
 import { newId } from "#backbone/basics";
 import { QueueAccessError, readIdentity } from "#backbone/operations";
 import { readEnv } from "../../services/settings.ts";
+import { BIN_DIR } from "../installation/folders.ts";
 import { claimDataDir } from "../installation/run-file.ts";
 import type { MongoConnection } from "../servers/connect.ts";
 import {
@@ -15,7 +16,7 @@ import {
   savePrivateName,
 } from "../servers/queue-owner.ts";
 import { checkRabbit } from "../servers/rabbit-check.ts";
-import { rabbitFolder } from "../servers/rabbitmq.ts";
+import { rabbitFolder, startRabbit } from "../servers/rabbitmq.ts";
 import { stopLeftovers } from "../system/leftovers.ts";
 import { StartError, say, warn } from "../terminal/say.ts";
 import { claimForRestore, emptyQueues } from "./queues.ts";
@@ -70,7 +71,8 @@ export async function prepareQueues(
   return async () => {
     if (amqpUrl)
       say(`RabbitMQ: ${await emptyQueues(amqpUrl, services)} messages removed`);
-    else if (usesPrivateRabbit) await deletePrivateRabbit(folder);
+    else if (usesPrivateRabbit && hasPrivateMongo) await deletePrivateRabbit(folder);
+    else if (usesPrivateRabbit) await emptyPrivateRabbit(dataDir, services);
     else if (existsSync(folder))
       warn(
         `The queues in ${folder} may belong to another installation, and were kept; if this one uses them, delete that folder before you start`,
@@ -97,6 +99,19 @@ async function deletePrivateRabbit(folder: string): Promise<void> {
   await stopLeftovers(folder, RABBIT_STOP_TIMEOUT_MS);
   rmSync(folder, { recursive: true, force: true });
   say(
-    "RabbitMQ starts with empty queues, because its messages were newer than the backup",
+    "RabbitMQ starts with empty queues, because its messages were newer than the backup. Run `team` again for each other team",
   );
+}
+
+/** Starts the private RabbitMQ only to empty the product's queues, so that other teams keep their logins and messages. */
+async function emptyPrivateRabbit(
+  dataDir: string,
+  services: readonly string[],
+): Promise<void> {
+  const server = await startRabbit({ dataDir, binDir: BIN_DIR, port: 5_672 });
+  try {
+    say(`RabbitMQ: ${await emptyQueues(server.url, services)} messages removed`);
+  } finally {
+    await server.stop();
+  }
 }

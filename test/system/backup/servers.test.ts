@@ -110,8 +110,12 @@ describe.each(["private", "external"])("with a MongoDB that is %s", (mongo) => {
     expect(output).toContain("may belong to another installation, and were kept");
     expect([code, existsSync(folder)]).toEqual([0, true]);
 
-    expect((await restore()).output).toContain("RabbitMQ starts with empty queues");
-    expect(existsSync(folder)).toBe(false);
+    // With an external MongoDB, only the product's queues are emptied, so that other teams keep theirs.
+    const isDeleted = mongo === "private";
+    expect((await restore()).output).toMatch(
+      isDeleted ? /starts with empty queues/ : /\d+ messages removed/,
+    );
+    expect(existsSync(folder)).toBe(!isDeleted);
   });
 });
 
