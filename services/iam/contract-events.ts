@@ -131,6 +131,9 @@ export const events = {
       endsPush: Type.Optional(
         Type.Boolean({ description: "True if the user's push subscriptions end." }),
       ),
+      sessionId: Type.Optional(
+        described(Id, "Set if only this session and its push subscriptions end."),
+      ),
       formerEmail: Type.Optional(
         Type.String({ description: "The address that an administrator has replaced." }),
       ),

@@ -57,7 +57,8 @@ export const accountActions = {
     rest: { method: "GET", path: "/users/me/sessions" },
   }),
   endSession: action({
-    summary: "End one of the caller's sessions",
+    summary:
+      "End one of the caller's sessions, and the push subscriptions that it has registered",
     access: "user",
     params: byId,
     rest: { method: "DELETE", path: "/users/me/sessions/{id}", status: 204 },

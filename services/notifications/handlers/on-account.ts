@@ -72,7 +72,9 @@ export const onAccount = {
     });
   },
   "user.security_changed": async (event, tx) => {
-    const { userId, change, endsPush = false, formerEmail } = event.payload;
+    const { userId, change, endsPush = false, sessionId, formerEmail } = event.payload;
+    if (sessionId)
+      return void (await pushSubscriptions(tx).deleteMany({ userId, sessionId }));
     const isPushOff = endsPush && (await endPush(tx, userId, new Date(event.timestamp)));
     // Logging out changes nothing that lasts, so it needs an e-mail only if it has turned push off.
     if (change === "logged_out" && !isPushOff) return;

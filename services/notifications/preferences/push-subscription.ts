@@ -16,6 +16,8 @@ export interface SubscriptionDoc {
   createdAt: Date;
   /** When the browser last registered this subscription. Subscriptions of earlier releases lack the field. */
   registeredAt?: Date;
+  /** The session that last registered it. If the user removes that session, as for a lost phone, the subscription ends. */
+  sessionId?: string;
 }
 
 /** The maximum number of push subscriptions per user. If a user adds another, their oldest one is deleted. */

@@ -240,6 +240,17 @@ describe("what an event ends", () => {
     }
   });
 
+  it("removing one session ends only the push subscription of that device", async () => {
+    const uma = await rest.newPerson(admin, "Uma");
+    const { body: own } = await subscribe(uma);
+    await subscribe(await rest.login(uma.email, uma.password));
+    const [phone] = (await rest.as(uma).get("/users/me/sessions")).body.items;
+    const remove = () =>
+      rest.ok(204, rest.as(uma).delete(`/users/me/sessions/${phone.id}`));
+    expect(await catchMails(uma.email, remove)).toEqual([]);
+    expect((await rest.as(uma).get("/push-subscriptions")).body.items).toEqual([own]);
+  });
+
   it("a subscription that is registered again before notifications has seen the logout stays, and no e-mail is sent", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     const browser = new Browser(`https://fcm.googleapis.com/fcm/send/${newId()}`);

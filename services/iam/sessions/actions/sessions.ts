@@ -1,6 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { publishSecurityChanged } from "../../events.ts";
 import { type SessionDoc, viewSession } from "../../model.ts";
 import { endSession as end, sessions } from "../../repository.ts";
 
@@ -28,6 +29,7 @@ export const endSession = implement(
       const session = await sessions(tx).findOne({ _id: id, userId, endedAt: null });
       if (!session) throw new NotFoundError("The session");
       await end(tx, id);
+      publishSecurityChanged(tx, userId, "session_ended", { sessionId: id });
     });
     invalidateActorCache(userId);
     return {};

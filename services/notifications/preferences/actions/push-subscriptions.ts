@@ -23,7 +23,7 @@ export const pushKey = implement(
  */
 export const createPushSubscription = implement(
   "notifications.createPushSubscription",
-  ({ params: { endpoint, keys }, actor: { userId }, store, deps }) => {
+  ({ params: { endpoint, keys }, actor: { userId, sessionId }, store, deps }) => {
     checkEndpoint(endpoint, deps.pushHosts);
     checkKeys(keys);
     return store.inTransaction(async (tx) => {
@@ -41,6 +41,7 @@ export const createPushSubscription = implement(
         keys,
         createdAt: ownSubscription?.createdAt ?? tx.now,
         registeredAt: tx.now,
+        sessionId,
       };
       const { _id, ...fields } = doc;
       await collection.updateOne({ _id }, { $set: fields }, { upsert: true });
