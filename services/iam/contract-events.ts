@@ -110,7 +110,17 @@ export const events = {
   // A user or an administrator has asked to change an account's e-mail address. `isFree` is true if no verified account
   // uses the new address. In that case, the old and the new address each get an e-mail. The event contains no addresses
   // or tokens.
-  "email_change.created": event({ changeId: Id, userId: Id, isFree: Type.Boolean() }),
+  "email_change.created": event({
+    changeId: Id,
+    userId: Id,
+    isFree: Type.Boolean(),
+    isOldUnverified: Type.Optional(
+      Type.Boolean({
+        description:
+          "True if the old address was never verified. It gets no e-mail, because it may be a stranger's.",
+      }),
+    ),
+  }),
   "user.second_factor_changed": event({
     userId: Id,
     change: oneOf("enabled", "disabled", "reset"),

@@ -45,7 +45,7 @@ export const onAccount = {
    * the e-mails are sent.
    */
   "email_change.created": async (event, tx) => {
-    const { userId, changeId, isFree } = event.payload;
+    const { userId, changeId, isFree, isOldUnverified } = event.payload;
     const {
       displayName = "",
       locale = "en",
@@ -54,7 +54,7 @@ export const onAccount = {
     const placeholders = { email: "", link: "", expiresAt: "", timeZone };
     const subject = { type: "email_change", id: changeId } as const;
     await notify(tx, event, {
-      to: [userId],
+      to: isOldUnverified ? [] : [userId],
       template: "email_change_old",
       variables: { displayName, ...placeholders },
       subject,

@@ -319,7 +319,7 @@ describe("announcing lasting changes", () => {
       rest.post("/auth/register", { email: mistyped, displayName: "Pay at once" }),
     );
     await rest.ok(202, rest.post("/auth/forgot-password", { email: mistyped }));
-    const mistypedMails = await listMails(mistyped);
+    await rest.settled();
     await rest.ok(202, rest.as(admin).post(`/users/${body.id}/email`, { email }));
     await rest.ok(
       200,
@@ -331,7 +331,7 @@ describe("announcing lasting changes", () => {
       rest.post("/auth/reset-password", { token, password: NEW_PASSWORD }),
     );
     await rest.login(email, NEW_PASSWORD);
-    const mails = [...mistypedMails, ...(await listMails(email))];
+    const mails = [...(await listMails(mistyped)), ...(await listMails(email))];
     expect(mails).toHaveLength(4);
     expect(JSON.stringify(mails)).not.toContain("Pay at once");
   });

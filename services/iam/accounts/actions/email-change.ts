@@ -74,7 +74,7 @@ async function startEmailChange(
     isByAdmin,
     expiresAt,
   };
-  await changeUser(tx, userId, (user) => {
+  const { emailVerifiedAt } = await changeUser(tx, userId, (user) => {
     if (user.email === email) throw new SameEmailError();
     return { emailChange };
   });
@@ -83,7 +83,12 @@ async function startEmailChange(
   if (isByAdmin && !isAddressUnused) throw new EmailTakenError();
   tx.publish(
     "email_change.created",
-    { changeId, userId, isFree: isAddressUnused },
+    {
+      changeId,
+      userId,
+      isFree: isAddressUnused,
+      ...(!emailVerifiedAt && { isOldUnverified: true }),
+    },
     { aggregateId: changeId },
   );
   if (!isAddressUnused) publishRegistrationRepeated(tx, existingUser);
