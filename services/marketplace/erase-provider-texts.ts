@@ -1,15 +1,17 @@
 import type { Filter } from "mongodb";
 import type { Migration } from "#backbone/support";
 import { REASONS } from "#shared/reasons";
+import { history } from "./history.ts";
 import type { JobDoc } from "./jobs/model.ts";
 import { jobs, listings, providers } from "./repository.ts";
 
 /**
- * Matches the jobs whose `reason` the provider may have written. Only these statuses can be set by a provider, and a job
- * does not record who has set its status.
+ * Matches the jobs whose `reason` the provider may have written. Only these statuses can be set by a provider. A job of
+ * an earlier release matches unless its history has shown another author.
  */
 export const WITH_PROVIDER_REASON: Filter<JobDoc> = {
   status: { $in: ["in_progress", "delivered", "cancelled"] },
+  isProviderReason: { $ne: false },
   reason: { $nin: [null, ...Object.values(REASONS)] },
 };
 
@@ -27,6 +29,15 @@ export const eraseProviderTexts: Migration = async (db) => {
     { providerId: { $in: closedIds } },
     { $set: blankFields },
   );
+  const buildingJobs = jobs(db).find({ forBuilding: true, ...WITH_PROVIDER_REASON });
+  for await (const { _id, quoteId, providerUserId, status } of buildingJobs) {
+    const step = await history(db).findOne(
+      { quoteId, step: status },
+      { sort: { _id: -1 } },
+    );
+    if (step?.actorId && step.actorId !== providerUserId)
+      await jobs(db).updateOne({ _id, status }, { $set: { isProviderReason: false } });
+  }
   await jobs(db).updateMany(
     { providerUserId: null, ...WITH_PROVIDER_REASON },
     { $set: { reason: null } },

@@ -39,7 +39,10 @@ export async function saveJobTransition(
   after: JobDoc,
   actorId: string,
 ): Promise<void> {
-  await overwrite(tx, jobs, after);
+  await overwrite(tx, jobs, {
+    ...after,
+    isProviderReason: actorId === after.providerUserId,
+  });
   await recordHistory(tx, after, actorId);
   publishJobTransition(tx, before, after, actorId);
   await setJobTimer(tx, after);

@@ -44,6 +44,8 @@ export interface JobDoc extends ResourceDoc, Span {
   ticketId: string | null;
   status: JobStatus;
   reason: string | null;
+  /** Whether the provider has given `reason`. Jobs that releases up to 1.7.0 have last changed don't have the field. */
+  isProviderReason?: boolean;
   amount: number;
   currency: string;
   commission: number;

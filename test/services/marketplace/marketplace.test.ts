@@ -190,3 +190,39 @@ it("a migration erases the listings that release 1.7.0 kept of a deleted provide
     title: WINDOW_CLEANING.title,
   });
 });
+
+it("a deleted provider's job keeps a reason that somebody else has given", async () => {
+  const { jobId: id } = await asAnn("marketplace.getQuote", {
+    id: await acceptOffer(288),
+  });
+  await asAnn("marketplace.transitionJob", { id, to: "cancelled", reason: "I am away." });
+  const jobs = market.db.collection("jobs");
+  const { isProviderReason: _, ...job } = await jobs.findOne({ _id: id });
+  const oldJobs = [newId(), null].map((actorId) => ({
+    ...job,
+    _id: newId(),
+    quoteId: newId(),
+    forBuilding: true,
+    providerUserId: null,
+    actorId,
+  }));
+  await jobs.insertMany(oldJobs.map(({ actorId: _, ...oldJob }) => oldJob));
+  await market.db
+    .collection("order_history")
+    .insertMany(
+      oldJobs.map(({ quoteId, actorId }) => ({
+        _id: newId(),
+        quoteId,
+        step: "cancelled",
+        actorId,
+      })),
+    );
+  await jobs.updateOne({ _id: id }, { $set: { providerUserId: null } });
+  await eraseProviderTexts(market.db);
+  const readReason = async ({ _id }) => (await jobs.findOne({ _id })).reason;
+  expect(await Promise.all([job, ...oldJobs].map(readReason))).toEqual([
+    "I am away.",
+    "I am away.",
+    null,
+  ]);
+});
