@@ -99,7 +99,8 @@ export function publishUpdated(
     visit: {
       from: before.visitAt?.toISOString() ?? null,
       to: ticket.visitAt?.toISOString() ?? null,
-      assigneeId: ticket.mergedInto ? null : ticket.assigneeId,
+      // The assignee knows a duplicate's visit as that of the main ticket, also if this step separates the two.
+      assigneeId: ticket.mergedInto || before.mergedInto ? null : ticket.assigneeId,
       reporterLeft,
     },
   };

@@ -273,7 +273,10 @@ describe("visit times", () => {
 
   it("cancelling a duplicate's visit leaves the main ticket's visit in place", async () => {
     const { main, duplicate, visitAt } = await mergeWithVisit();
+    await stored.updateOne({ _id: duplicate.id }, { $set: { assigneeId: newId() } });
     await duplicate.staff.step("deferred", { deferUntil: inDays(9), cancelVisit: true });
+    const updates = await tickets.published("ticket.updated", { ticketId: duplicate.id });
+    expect(updates.at(-1).visit.assigneeId).toBeNull();
     expect((await listChanges(duplicate)).at(-1)).toEqual([visitAt, null]);
     expect((await main.resident.get()).visitAt).toBe(visitAt);
   });
