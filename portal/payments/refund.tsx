@@ -41,6 +41,17 @@ function UpcomingRefunds({ payment: { id, currency } }: { payment: Payment }): V
   );
 }
 
+/** The amount may exceed the rest of the payment, because it can count towards a cancellation's unpaid refund. */
+function RefundAmountField(props: { payment: Payment; rest: number }): VNode {
+  const {
+    payment: { id, currency },
+    rest,
+  } = props;
+  const underWay =
+    useApi("/payments/{id}/refund-preview", { path: { id } }).data?.underWay ?? 0;
+  return <AmountField currency={currency} initial={rest} max={rest + underWay} />;
+}
+
 export function RefundButton({ payment }: { payment: Payment }): VNode | null {
   const { id, version, currency } = payment;
   const refundableAmount =
@@ -64,11 +75,7 @@ export function RefundButton({ payment }: { payment: Payment }): VNode | null {
     >
       <p>{t.help}</p>
       <UpcomingRefunds payment={payment} />
-      <AmountField
-        currency={currency}
-        initial={refundableAmount}
-        max={refundableAmount}
-      />
+      <RefundAmountField payment={payment} rest={refundableAmount} />
       <Select
         name="reason"
         label={t.reason}
