@@ -83,7 +83,7 @@ it("links between the help's pages are kept, and links to other pages become pla
   expect(html).toContain(
     '<a href="/app/help?page=portal&amp;section=the-start-page">your to-do list</a>',
   );
-  expect(html).toContain("ask your administrator to keep a minimum balance there.");
+  expect(html).toContain("ask your administrator to add funds there, or to change");
   expect(html.match(/href="(?!\/app\/help\?)[^"]*/g)).toBeNull();
 });
 
