@@ -104,4 +104,10 @@ export const RefundSchema = Type.Object({
   failure: nullable(
     Type.String({ description: "Why the payment provider could not send the refund." }),
   ),
+  warning: Type.Optional(
+    Type.String({
+      description:
+        "Set in the operators' routes if a dispute may give the payer the same money. Show it before somebody pays the refund by bank.",
+    }),
+  ),
 });

@@ -27,16 +27,6 @@ const withOptionalReason = { id: Id, reason: Type.Optional(Reason) };
 
 const Outcome = oneOf("refunded", "kept");
 
-const RefundWithWarningSchema = Type.Object({
-  ...RefundSchema.properties,
-  warning: Type.Optional(
-    Type.String({
-      description:
-        "Set if a dispute may give the payer the same money. Show it before somebody pays the refund by bank.",
-    }),
-  ),
-});
-
 const optionalDay = (description: string) =>
   Type.Optional(Type.String({ format: "date", description }));
 const dayFilters = {
@@ -212,7 +202,7 @@ export const opsActions = {
     ...observer,
     summary: "List the refunds of all payments, for example those that have failed",
     params: { status: Type.Optional(RefundStatusSchema), ...buildingFilters },
-    result: pageOf(RefundWithWarningSchema),
+    result: pageOf(RefundSchema),
     rest: { method: "GET", path: `${BASE_PATH}/refunds` },
   }),
   retryRefund: action({
@@ -226,7 +216,7 @@ export const opsActions = {
     ...admin,
     summary: "Record that a failed refund was paid from the building's bank account",
     params: withReason,
-    result: RefundWithWarningSchema,
+    result: RefundSchema,
     rest: command(`${BASE_PATH}/refunds/{id}/settle`),
   }),
   listWebhooks: action({
