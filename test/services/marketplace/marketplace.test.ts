@@ -207,16 +207,14 @@ it("a deleted provider's job keeps a reason that somebody else has given", async
     actorId,
   }));
   await jobs.insertMany(oldJobs.map(({ actorId: _, ...oldJob }) => oldJob));
-  await market.db
-    .collection("order_history")
-    .insertMany(
-      oldJobs.map(({ quoteId, actorId }) => ({
-        _id: newId(),
-        quoteId,
-        step: "cancelled",
-        actorId,
-      })),
-    );
+  await market.db.collection("order_history").insertMany(
+    oldJobs.map(({ quoteId, actorId }) => ({
+      _id: newId(),
+      quoteId,
+      step: "cancelled",
+      actorId,
+    })),
+  );
   await jobs.updateOne({ _id: id }, { $set: { providerUserId: null } });
   await eraseProviderTexts(market.db);
   const readReason = async ({ _id }) => (await jobs.findOne({ _id })).reason;
