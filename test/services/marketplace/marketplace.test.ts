@@ -117,7 +117,7 @@ it.each([
       currency: "EUR",
     });
     await market.db
-      .collection("jobs")
+      .collection("work")
       .updateOne({ _id: id }, { $set: { paymentId: payment.paymentId } });
     if (isPaid) await market.deliver("payment.succeeded", payment);
     await asAnn("marketplace.transitionJob", { id, to: "cancelled" });
@@ -196,7 +196,7 @@ it("a deleted provider's job keeps a reason that somebody else has given", async
     id: await acceptOffer(288),
   });
   await asAnn("marketplace.transitionJob", { id, to: "cancelled", reason: "I am away." });
-  const jobs = market.db.collection("jobs");
+  const jobs = market.db.collection("work");
   const { isProviderReason: _, ...job } = await jobs.findOne({ _id: id });
   const oldJobs = [newId(), null].map((actorId) => ({
     ...job,
