@@ -54,7 +54,6 @@ export const invoicingEvents = {
     issuedAt: Time,
     dueAt: nullable(Time),
   }),
-  /** Published when a payer is reminded of an overdue invoice. The building's `reminderDays` set when this happens. */
   /** The account to which a building's invoices are paid has changed. */
   "bank_account.changed": event({
     buildingId: Id,
@@ -62,6 +61,7 @@ export const invoicingEvents = {
     before: IbanEnding,
     after: IbanEnding,
   }),
+  /** Published when a payer is reminded of an overdue invoice. The building's `reminderDays` set when this happens. */
   "invoice.overdue": event({
     invoiceId: Id,
     number: Type.String(),

@@ -32,6 +32,12 @@ export const createUnusableHash = (): string =>
 export const hasPassword = ({ passwordHash }: { passwordHash: string }): boolean =>
   !passwordHash.startsWith(UNUSABLE_PREFIX);
 
+/** Returns whether the owner has chosen the account's password, so that a new one is a reset and not the first. */
+export const hasOwnPassword = (user: {
+  passwordHash: string;
+  emailVerifiedAt: Date | null;
+}): boolean => user.emailVerifiedAt !== null && hasPassword(user);
+
 let dummyHash: Promise<string> | undefined;
 
 /**
