@@ -31,6 +31,7 @@ const isSensitive = ({ method, def: { access, params, rest } }: Route): boolean 
   rest?.session !== "renews" &&
   (rest?.session === "opens" ||
     rest?.shownOnce === true ||
+    rest?.sealed === true ||
     access === "admin" ||
     hasSecretParam(params.properties));
 

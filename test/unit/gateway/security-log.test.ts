@@ -28,6 +28,7 @@ it.each([
   ["iam.changePassword", true],
   ["iam.rotateKeys", true],
   ["integrations.createKey", true],
+  ["booking.createFeed", true],
   ["iam.refresh", false],
   ["tickets.create", false],
   ["tickets.openFile", false],
