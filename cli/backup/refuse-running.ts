@@ -44,7 +44,7 @@ export async function assertServicesStopped(target: RestoreTarget): Promise<void
   if (runningServices.length > 0)
     throw new StartError(
       `Nodes still run ${runningServices.join(", ")}; nothing was restored`,
-      "stop them, wait a few seconds, then run it again",
+      "stop them, wait a few seconds, then run it again; or, if you are restoring a copy beside them, give it its own databases and vhost",
     );
 }
 
