@@ -11,6 +11,7 @@ import {
   useState,
 } from "preact/hooks";
 import { loadDraftFiles, saveDraftFiles } from "../ui/draft-files.ts";
+import { useOpenDraft } from "../ui/open-drafts.ts";
 import { InputError } from "../ui/problem.tsx";
 import { Picture } from "./picture.tsx";
 import { shrinkPhoto } from "./shrink.ts";
@@ -32,6 +33,8 @@ export interface PhotoSelection {
   uploadAll<T>(upload: (file: File) => Promise<T>): Promise<T[]>;
 }
 
+const removersByDraft = new Map<string, PhotoSelection["remove"]>();
+
 /**
  * Holds the photos that the user has chosen for a form.
  * @param draft the name of the form's draft; the photos are saved and deleted together with that draft
@@ -49,12 +52,19 @@ export function usePhotos(draft: string): PhotoSelection {
     void saveDraftFiles(draft, newFiles);
   }
   function add(newFiles: readonly File[]): void {
-    const isNew = (file: File): boolean =>
-      !latestFiles.current.some((existing) => isSameFile(existing, file));
-    set([...latestFiles.current, ...newFiles.filter(isNew)]);
+    set([...latestFiles.current, ...omitFiles(newFiles, latestFiles.current)]);
   }
-  const remove = (oldFiles: readonly File[]): void =>
-    set(latestFiles.current.filter((file) => !oldFiles.includes(file)));
+  useOpenDraft(removersByDraft, draft, (oldFiles) =>
+    set(omitFiles(latestFiles.current, oldFiles)),
+  );
+  function remove(oldFiles: readonly File[]): void {
+    const removeFromForm = removersByDraft.get(draft);
+    if (removeFromForm) removeFromForm(oldFiles);
+    else
+      void loadDraftFiles(draft).then((draftFiles) =>
+        saveDraftFiles(draft, omitFiles(draftFiles, oldFiles)),
+      );
+  }
   async function uploadAll<T>(upload: (file: File) => Promise<T>): Promise<T[]> {
     if (files.length > MAX_PHOTOS) throw new InputError(t.tooMany({ most: MAX_PHOTOS }));
     const results: T[] = [];
@@ -72,7 +82,11 @@ export function usePhotos(draft: string): PhotoSelection {
   return { files, add, remove, uploadingNumber, uploadAll };
 }
 
-const isSameFile = (a: File, b: File): boolean => a.name === b.name && a.size === b.size;
+/** Files are compared by name and size, because a draft returns copies of them. */
+const omitFiles = (files: readonly File[], omitted: readonly File[]): File[] =>
+  files.filter(
+    ({ name, size }) => !omitted.some((file) => file.name === name && file.size === size),
+  );
 
 /**
  * A compact photo picker with a single icon button. It needs no camera button, because phones offer the camera in their

@@ -13,6 +13,7 @@ import {
   showEdits,
   subtractEdits,
 } from "./edits.ts";
+import { useOpenDraft } from "./open-drafts.ts";
 
 export interface FormEdits {
   isRestored: boolean;
@@ -29,6 +30,8 @@ export interface FormEdits {
    */
   markSaved(submittedEdits: Edits): void;
 }
+
+const removersByDraft = new Map<string, (sentEdits: Edits) => void>();
 
 export function useEdits(
   ref: RefObject<HTMLFormElement | null>,
@@ -67,6 +70,12 @@ export function useEdits(
     if (record().size === 0) setRestored(false);
   }
 
+  function removeFromForm(sentEdits: Edits): void {
+    show(subtractEdits(record(), sentEdits));
+    if (record().size === 0) setRestored(false);
+  }
+
+  useOpenDraft(removersByDraft, draft, removeFromForm);
   useLayoutEffect(() => {
     if (!draft) return;
     show(loadDraft(draft));
@@ -86,10 +95,10 @@ export function useEdits(
       ref.current?.dispatchEvent(new Event("discard"));
     },
     removeSent(sentEdits) {
-      // The form may be gone, because the user has left the view. Its draft must still be updated.
-      edits.current = subtractEdits(record(), sentEdits);
-      show(edits.current);
-      if (draft) saveDraft(draft, edits.current);
+      if (!draft) return removeFromForm(sentEdits);
+      const remove = removersByDraft.get(draft);
+      if (remove) remove(sentEdits);
+      else saveDraft(draft, subtractEdits(loadDraft(draft), sentEdits));
     },
     resolve(choice) {
       if (choice === "mine" && ref.current) edits.current = readEdits(ref.current);
