@@ -21,12 +21,17 @@ interface Attempt {
   request: () => Promise<unknown>;
 }
 
-/** @param asksOutcome whether the form asks the reporter of a resolved ticket if the problem is fixed */
+/**
+ * @param asksOutcome whether the form asks the reporter of a resolved ticket if the problem is fixed
+ * @throws InputError if that question has no answer. A complaint would then stay off the desk, and thanks such as "the
+ * smell of gas is gone" would alert the staff
+ */
 function chooseStep({ has, text }: FormValues, asksOutcome: boolean): Step {
   if (has("resolves")) return "resolve";
   if (!asksOutcome) return "comment";
   if (has("closes")) return "close";
-  return has("reopens") || text("urgency") === "yes" ? "reopen" : "comment";
+  if (has("reopens") || text("urgency") === "yes") return "reopen";
+  throw new InputError(t.answerFirst);
 }
 
 /** @throws InputError if required text is missing, the text is too long, or an internal note has photos */
@@ -112,9 +117,6 @@ export function useSendReply(
     if (!text) return;
     const hasAlerted = repeated.some(({ isEmergency }) => isEmergency);
     const isEmergency = hasAlerted ? undefined : await readEmergency(values);
-    // Thanks such as "the smell of gas is gone" must not wake the staff, so the reporter has to answer first.
-    if (asksOutcome && step === "comment" && isEmergency)
-      throw new InputError(t.answerFirst);
     const send = () =>
       request(repeated.length > 0 ? "comment" : step, text, values, isEmergency);
     attempts.current = [...repeated, { text, choices, isEmergency, request: send }];

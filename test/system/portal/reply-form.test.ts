@@ -94,6 +94,26 @@ async function failToSend(page: Page, pattern: string, arrives: boolean, name = 
 }
 
 describeInChromium("the reply form", () => {
+  it("a reply that arrives after the ticket was left and opened again is not offered a second time", async () => {
+    const path = await report("The bell is silent");
+    const page = await open(ann, path);
+    await field(page).fill("Here is the bell.");
+    await addPhoto(page, "bell.png");
+    const release = await sendSlowly(page, "**/attachments");
+    await page.locator("[data-back]").click();
+    await link(page, "The bell is silent").click();
+    await button(page, "Remove bell.png").waitFor();
+    await field(page).press("End");
+    await field(page).pressSequentially(" It is the top one.");
+    await release();
+    await page.locator(".timeline").getByText("Here is the bell.").waitFor();
+    expect(await field(page).inputValue()).toBe("It is the top one.");
+    await button(page, "Send").click();
+    await waitUntilSent(page);
+    expect(await readComments(path)).toEqual(["Here is the bell.", "It is the top one."]);
+    expect((await read(`${path}/attachments`)).items).toHaveLength(1);
+  });
+
   it("a photo and a sentence that are added during a send stay in the form, also after a reload", async () => {
     const path = await report();
     const page = await open(ann, path);
@@ -216,16 +236,21 @@ describeInChromium("the reply form", () => {
     },
   );
 
-  it("a reply without an answer to the question leaves the ticket resolved", async () => {
+  it("a reply on a resolved ticket is sent only with an answer to the question, and keeps its text until then", async () => {
     const path = await report();
     await resolve(path);
     const page = await open(ann, path);
-    await field(page).fill("I will check it on Friday.");
+    await field(page).fill("It still flickers.");
+    await button(page, "Send").click();
+    await sees(page, "Please say first whether the problem is fixed.");
+    await button(page, "It is not fixed").click();
     await button(page, "Send").click();
     await waitUntilSent(page);
-    await button(page, "Yes, it is fixed").waitFor();
-    expect(await read(path)).toMatchObject({ status: "resolved" });
-    expect(await awaitsReply(path)).toBe(true);
+    expect(await read(path)).toMatchObject({
+      status: "open",
+      reason: "It still flickers.",
+    });
+    expect(await readComments(path)).toEqual([]);
   });
 
   it("a resident can send an emergency without any text", async () => {
