@@ -72,11 +72,17 @@ function addPhoto(entries: Entry[], photo: Photo): void {
   } = photo;
   const measureGap = (entry: Entry): number =>
     Math.abs(Date.parse(entry.at) - Date.parse(at));
-  const [nearest] = entries
+  const messages = entries.filter(
+    (entry) => !entry.isEvent && entry.visibility !== "internal",
+  );
+  const [nearest] = messages
     .filter((entry) => entry.authorId === authorId && entry.ticketId === ticketId)
-    .filter((entry) => !entry.isEvent && entry.visibility !== "internal")
     .sort((a, b) => measureGap(a) - measureGap(b));
-  if (nearest && measureGap(nearest) <= MAX_PHOTO_GAP_MS) nearest.photos.push(photo);
+  // A photo that answers somebody else's message must not move above that message.
+  const isAnswer =
+    nearest && messages.some((entry) => nearest.at < entry.at && entry.at < at);
+  if (nearest && !isAnswer && measureGap(nearest) <= MAX_PHOTO_GAP_MS)
+    nearest.photos.push(photo);
   else
     entries.push({
       id,

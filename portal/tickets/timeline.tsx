@@ -16,6 +16,7 @@ import { WhenLoaded } from "../ui/loaded.tsx";
 import { Badge } from "../ui/page.tsx";
 import { type Change, type Entry, listEntries } from "./entries.ts";
 import { categories, formatVisit, priorities, terms } from "./terms.tsx";
+import { useReadingPosition } from "./use-reading-position.ts";
 import { t } from "./words.ts";
 
 const changeTexts = texts("tickets/changes");
@@ -50,10 +51,11 @@ export function Timeline({ ticket, zone, isStaff }: Props): VNode {
   };
   const [isExpanded, setExpanded] = useState(false);
   const isPrinting = useIsPrinting();
+  const ref = useReadingPosition();
   const olderCount = (entriesQuery.data?.length ?? 0) - VISIBLE_ENTRY_COUNT - 1;
   const hiddenCount = isExpanded || isPrinting || olderCount < 3 ? 0 : olderCount;
   return (
-    <div class="timeline">
+    <div ref={ref} class="timeline">
       <div>
         <WhenLoaded query={entriesQuery}>
           {(entries) => (

@@ -83,6 +83,13 @@ describeInWebKit("the portal and the console in WebKit", () => {
     expect(newest).toBeLessThan(form);
     expect(newest).toBeGreaterThan(form - 40);
     expect(form).toBeLessThan(height - 44);
+    await page.evaluate(`void (document.querySelector(".timeline").scrollTop = -200)`);
+    const position = `[...document.querySelectorAll("article")]
+      .find((entry) => entry.innerText.includes("News 4.")).getBoundingClientRect().top`;
+    const readingAt = await page.evaluate(position);
+    await rest.ok(201, office.post(`${path}/comments`, { body: "News 9." }));
+    await page.until(`document.querySelector(".timeline").innerText.includes("News 9.")`);
+    expect(Math.abs((await page.evaluate(position)) - readingAt)).toBeLessThan(5);
     expect(await page.evaluate("document.body.innerText")).not.toContain("too old");
     expect(await page.evaluate("faults")).toEqual([]);
 

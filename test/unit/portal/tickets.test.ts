@@ -50,6 +50,24 @@ it("shows a photo with its uploader's comment that is closest in time, or else a
   ]);
 });
 
+it("shows a photo below the question that it answers, even if its uploader has written just before", () => {
+  const comments = [
+    {
+      id: "c",
+      ticketId: "t",
+      createdAt: at(1),
+      authorId: "carl",
+      body: "A photo, please.",
+    },
+  ];
+  const photos = [photo("answer", 2)];
+  expect(listEntries(ticket, { comments, photos, history: [] }, false)).toMatchObject([
+    { body: "It drips.", photos: [] },
+    { body: "A photo, please." },
+    { body: "", photos: [{ id: "answer" }] },
+  ]);
+});
+
 it("shows a resident the assignee and the resolution, but neither the priority nor the reason for an assignment", () => {
   const history = [
     change(3, null, { status: "resolved", resolution: "A new seal.", visitAt: null }),

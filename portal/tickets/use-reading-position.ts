@@ -1,0 +1,23 @@
+import type { RefObject } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+
+/**
+ * Keeps the text still when an entry arrives while the user has scrolled up. On a phone, the timeline is anchored at its
+ * end, so new entries push the others up. Chrome and Firefox correct that themselves, but Safari does not.
+ * @returns the ref for the element that scrolls
+ */
+export function useReadingPosition(): RefObject<HTMLDivElement | null> {
+  const ref = useRef<HTMLDivElement>(null);
+  const lastEntry = useRef<Element | null | undefined>(null);
+  useLayoutEffect(() => {
+    const timeline = ref.current;
+    const before = lastEntry.current;
+    const now = timeline?.querySelector("[role=log]")?.lastElementChild;
+    lastEntry.current = now;
+    if (!timeline || !now || !before?.isConnected) return;
+    if (timeline.scrollTop > -1 || CSS.supports("overflow-anchor", "auto")) return;
+    timeline.scrollTop -=
+      now.getBoundingClientRect().bottom - before.getBoundingClientRect().bottom;
+  });
+  return ref;
+}
