@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { Form, type FormValues } from "../ui/form.tsx";
 import {
   EntrancePage,
@@ -21,6 +21,12 @@ interface Props {
 export function MailedLink({ title, submit, redeemToken, children }: Props): VNode {
   const [successText, setSuccessText] = useState("");
   const token = readUrlFragment("token");
+  // A second link to the same view differs only in its fragment, so the browser would not load the page again.
+  useEffect(() => {
+    const reload = (): void => location.reload();
+    addEventListener("hashchange", reload);
+    return () => removeEventListener("hashchange", reload);
+  }, []);
   const form = token ? (
     <Form
       submit={submit}

@@ -12,6 +12,20 @@ import { t } from "./words.ts";
 export const readUrlFragment = (name: "token" | "code"): string =>
   new URLSearchParams(location.hash.slice(1)).get(name) ?? "";
 
+/** Returns what the link's token says about the account, without checking its signature. */
+export function readTokenClaims(): { email?: string; first?: boolean } {
+  try {
+    const [, claims = ""] = readUrlFragment("token").split(".");
+    const bytes = atob(claims.replaceAll("-", "+").replaceAll("_", "/"));
+    const json = new TextDecoder().decode(
+      Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)),
+    );
+    return JSON.parse(json) ?? {};
+  } catch {
+    return {};
+  }
+}
+
 /** Returns the browser's language and time zone, which become the settings of a new account. */
 export const getBrowserSettings = (): { locale: string; timeZone: string } => ({
   locale: locale(),

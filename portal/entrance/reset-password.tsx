@@ -2,12 +2,12 @@ import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import type { FormValues } from "../ui/form.tsx";
 import { MailedLink } from "./mailed-link.tsx";
-import { NewPasswordField } from "./parts.tsx";
+import { NameField, NewPasswordField, readTokenClaims } from "./parts.tsx";
 import { t } from "./words.ts";
 
-async function reset(token: string, { rawText }: FormValues): Promise<string> {
+async function reset(token: string, { optional, rawText }: FormValues): Promise<string> {
   await api.post("/auth/reset-password", {
-    body: { token, password: rawText("password") },
+    body: { token, password: rawText("password"), displayName: optional("displayName") },
   });
   return t.passwordSet;
 }
@@ -15,6 +15,7 @@ async function reset(token: string, { rawText }: FormValues): Promise<string> {
 export default function ResetPassword(): VNode {
   return (
     <MailedLink title={t.choosePassword} submit={t.setPassword} redeemToken={reset}>
+      {readTokenClaims().first && <NameField />}
       <NewPasswordField />
     </MailedLink>
   );

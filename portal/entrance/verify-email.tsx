@@ -7,7 +7,7 @@ import {
   getBrowserSettings,
   NameField,
   NewPasswordField,
-  readUrlFragment,
+  readTokenClaims,
 } from "./parts.tsx";
 import { t } from "./words.ts";
 
@@ -20,26 +20,14 @@ async function verify(token: string, { text, rawText }: FormValues): Promise<str
   return t.verified;
 }
 
-/** Returns the address in the link's token, so that a password manager can store it with the password. */
-function readAddress(): string | undefined {
-  try {
-    const [, claims = ""] = readUrlFragment("token").split(".");
-    const bytes = atob(claims.replaceAll("-", "+").replaceAll("_", "/"));
-    return JSON.parse(
-      new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))),
-    ).email;
-  } catch {
-    return undefined;
-  }
-}
-
 export default function VerifyEmail(): VNode {
   return (
     <MailedLink title={t.yourAccount} submit={t.confirm} redeemToken={verify}>
+      {/* The address is shown so that a password manager can store it with the password. */}
       <Field
         name="email"
         label={t.email}
-        initial={readAddress()}
+        initial={readTokenClaims().email}
         readOnly
         autocomplete="username"
       />

@@ -189,7 +189,16 @@ export const iam = defineContract({
     resetPassword: action({
       summary: "Set a new password with the mailed token; all sessions end",
       access: "public",
-      params: { token: MailedToken, password: Password },
+      params: {
+        token: MailedToken,
+        password: Password,
+        displayName: Type.Optional(
+          described(
+            DisplayName,
+            "Replaces the account's name. Ask for it if the token, a JWT, has the claim `first: true`, because the owner may never have chosen a name.",
+          ),
+        ),
+      },
       rest: { method: "POST", path: "/auth/reset-password", status: 204 },
     }),
     changePassword: action({

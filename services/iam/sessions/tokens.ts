@@ -122,11 +122,13 @@ export class Tokens {
     return { userId: sub, email, registrationId: reg };
   }
 
+  /** @param isFirst true if the owner has never chosen a password. The claim tells an app to ask for the name too */
   signReset(
     { userId, passwordFingerprint, linkVersion }: ResetClaims,
     now: Date,
+    isFirst = false,
   ): Promise<string> {
-    const claims = { pw: passwordFingerprint, lv: linkVersion };
+    const claims = { pw: passwordFingerprint, lv: linkVersion, first: isFirst };
     return this.#sign(claims, RESET_TYPE, userId, RESET_TTL_S, now);
   }
 

@@ -5,6 +5,13 @@ import { look, setUpPortal } from "../../support/fixtures/portal.ts";
 
 const { rest, admin, manager, unitId, open, logIn } = await setUpPortal();
 
+/** Returns the path of the link to a view in the newest e-mail to this address. */
+async function findLink(email: string, view: string): Promise<string> {
+  await rest.settled();
+  const [{ text }] = (await rest.as(admin).get(`/ops/deliveries?to=${email}`)).body.items;
+  return new RegExp(`/app/${view}\\S+`).exec(text)[0];
+}
+
 describeInChromium("registration and login", () => {
   it("a printed join code leads through registration and login into the building", async () => {
     const { code } = (
@@ -49,10 +56,7 @@ describeInChromium("registration and login", () => {
       202,
       rest.as(vera).post("/users/me/email", { email, currentPassword: vera.password }),
     );
-    await rest.settled();
-    const [{ text }] = (await rest.as(admin).get(`/ops/deliveries?to=${email}`)).body
-      .items;
-    const page = await open(/\/app\/confirm-email\S+/.exec(text)[0]);
+    const page = await open(await findLink(email, "confirm-email"));
     await page.getByRole("button", { name: "Confirm" }).click();
     await page.getByText("If you did not ask for it").waitFor();
     await look(page, "confirm-login");
@@ -61,6 +65,28 @@ describeInChromium("registration and login", () => {
     await page.keyboard.press("Enter");
     await page.getByRole("button", { name: "Confirm" }).click();
     await page.getByText("sent to your old address").waitFor();
+    await page.goto(`${rest.url}${await findLink(vera.email, "confirm-email")}`);
+    await page.getByRole("button", { name: "Confirm" }).click();
+    await page.getByRole("link", { name: "Continue" }).waitFor();
+    await rest.login(email, vera.password);
+  });
+
+  it("a reset asks for the name only if it sets the account's first password", async () => {
+    const email = "sweetie84@example.com";
+    await rest.ok(201, rest.post("/auth/register", { email }));
+    for (const isFirst of [true, false]) {
+      const password = `seven quiet owls ${isFirst ? "in a barn" : "on a roof"}`;
+      await rest.ok(202, rest.post("/auth/forgot-password", { email }));
+      const page = await open(await findLink(email, "reset-password"));
+      await page.getByLabel("New password").fill(password);
+      const name = page.locator("[name=displayName]");
+      expect(await name.count()).toBe(isFirst ? 1 : 0);
+      if (isFirst) await name.fill("Sara Real");
+      await page.keyboard.press("Enter");
+      await page.getByRole("link", { name: "Continue" }).waitFor();
+      const sara = await rest.login(email, password);
+      expect((await rest.as(sara).get("/users/me")).body.displayName).toBe("Sara Real");
+    }
   });
 
   it("a newly joined building appears even if the server's first responses don't include it yet", async () => {

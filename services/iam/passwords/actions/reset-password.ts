@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { implement } from "#shared/domain/implement";
 import { ResetTokenError } from "../../errors.ts";
-import { publishEmailVerified } from "../../events.ts";
+import { publishEmailVerified, publishUpdated } from "../../events.ts";
 import { type UserDoc, withPassword } from "../../model.ts";
 import { findUser } from "../../repository.ts";
 import { endAccess } from "../../sessions/end-access.ts";
@@ -12,15 +12,19 @@ import { checkPassword } from "../strength.ts";
 export const resetPassword = implement(
   "iam.resetPassword",
   async ({ deps: { loadSecrets, invalidateActorCache }, params, store, now }) => {
+    const { token, password, ...profile } = params;
     const { tokens } = await loadSecrets();
-    const claims = await tokens.readReset(params.token, now);
+    const claims = await tokens.readReset(token, now);
     const { userId } = claims;
     const fitsToken = (user: UserDoc): boolean =>
       isDeepStrictEqual(toResetClaims(user), claims);
     const account = await findUser(store.db, userId);
     if (!account || !fitsToken(account)) throw new ResetTokenError();
-    await checkPassword(params.password, [account.email, account.displayName]);
-    const passwordHash = await hashPassword(params.password);
+    await checkPassword(password, [
+      account.email,
+      profile.displayName ?? account.displayName,
+    ]);
+    const passwordHash = await hashPassword(password);
     const cause = hasOwnPassword(account) ? "password_reset" : "first_password";
     await store.inTransaction(async (tx) => {
       const updatedUser = await endAccess(tx, userId, cause, (user) => {
@@ -29,8 +33,9 @@ export const resetPassword = implement(
         if (!fitsToken(user)) throw new ResetTokenError();
         // The reset token came by e-mail, so using it also verifies the address.
         const emailVerifiedAt = user.emailVerifiedAt ?? now;
-        return { ...withPassword(passwordHash), emailVerifiedAt };
+        return { ...profile, ...withPassword(passwordHash), emailVerifiedAt };
       });
+      if (profile.displayName) publishUpdated(tx, updatedUser, profile);
       if (!account.emailVerifiedAt) publishEmailVerified(tx, updatedUser);
     });
     invalidateActorCache(userId);

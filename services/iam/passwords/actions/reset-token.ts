@@ -2,6 +2,7 @@ import { later, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findUser } from "../../repository.ts";
 import { RESET_TTL_S } from "../../sessions/tokens.ts";
+import { hasOwnPassword } from "../hash.ts";
 import { toResetClaims } from "../reset.ts";
 
 export const resetToken = implement(
@@ -11,7 +12,7 @@ export const resetToken = implement(
     if (!user) throw new NotFoundError("The user");
     const { tokens } = await loadSecrets();
     return {
-      token: await tokens.signReset(toResetClaims(user), now),
+      token: await tokens.signReset(toResetClaims(user), now, !hasOwnPassword(user)),
       email: user.email,
       expiresAt: later(now, RESET_TTL_S * 1000).toISOString(),
     };
