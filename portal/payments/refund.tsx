@@ -19,8 +19,11 @@ const explain = texts("payments/refunding/explain");
 
 /**
  * Shows the refunds that are already promised or in progress, so that the manager doesn't refund the same money again.
+ * The amount may exceed the rest of the payment, because it can count towards a cancellation's unpaid refund. The rest
+ * is proposed only if there is no such refund, because the manager may mean either.
  */
-function UpcomingRefunds({ payment: { id, currency } }: { payment: Payment }): VNode {
+function RefundAmount(props: { payment: Payment; rest: number }): VNode {
+  const { id, currency } = props.payment;
   return (
     <WhenLoaded query={useApi("/payments/{id}/refund-preview", { path: { id } })}>
       {({ promised, underWay }) => (
@@ -35,21 +38,15 @@ function UpcomingRefunds({ payment: { id, currency } }: { payment: Payment }): V
               {t.underWay({ sum: formatMoney(underWay, currency) })}
             </p>
           )}
+          <AmountField
+            currency={currency}
+            initial={promised + underWay > 0 ? undefined : props.rest}
+            max={props.rest + underWay}
+          />
         </>
       )}
     </WhenLoaded>
   );
-}
-
-/** The amount may exceed the rest of the payment, because it can count towards a cancellation's unpaid refund. */
-function RefundAmountField(props: { payment: Payment; rest: number }): VNode {
-  const {
-    payment: { id, currency },
-    rest,
-  } = props;
-  const underWay =
-    useApi("/payments/{id}/refund-preview", { path: { id } }).data?.underWay ?? 0;
-  return <AmountField currency={currency} initial={rest} max={rest + underWay} />;
 }
 
 export function RefundButton({ payment }: { payment: Payment }): VNode | null {
@@ -74,8 +71,7 @@ export function RefundButton({ payment }: { payment: Payment }): VNode | null {
       }
     >
       <p>{t.help}</p>
-      <UpcomingRefunds payment={payment} />
-      <RefundAmountField payment={payment} rest={refundableAmount} />
+      <RefundAmount payment={payment} rest={refundableAmount} />
       <Select
         name="reason"
         label={t.reason}

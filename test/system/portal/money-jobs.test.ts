@@ -2,6 +2,7 @@
 
 import { expect, it } from "@jest/globals";
 import { buildOfferLines } from "#harness/market";
+import { CARD } from "#harness/paying";
 import { allServices } from "#harness/product";
 import { waitFor } from "#harness/waits";
 import { toLocalDay } from "../../../services/billing/ledger/calendar.ts";
@@ -260,6 +261,7 @@ describeInChromium("occasional billing tasks", () => {
     });
     const page = await open(`/invoices/${id}`);
     await button(page, "Refund").click();
+    expect(await page.getByLabel("Amount").inputValue()).not.toBe("");
     expect(await page.getByLabel("Reason").inputValue()).toBe("");
     await page.getByLabel("Reason").selectOption("goodwill");
     await submitDialog(page, { Amount: "23,80" });
@@ -268,5 +270,21 @@ describeInChromium("occasional billing tasks", () => {
     await look(page, "jobs-refunded");
     await expectAudit("payment_refunded");
     expect(await get(`/invoices/${id}`)).toMatchObject({ credited: 2_380, rest: 0 });
+  });
+
+  it("the refund dialog proposes no amount while another refund has not reached the payer", async () => {
+    const lines = [{ text: "Second key", unitPrice: 2_500 }];
+    const { id } = await create("/invoices", { buildingId, payerId: olga.id, lines });
+    await market.ok(200, rest.as(manager).post(`/invoices/${id}/issue`));
+    await market.ok(200, rest.as(olga).post(`/invoices/${id}/pay`));
+    const paymentId = await till.payFor(olga, id, CARD.keepsRefunds);
+    await waitFor(async () => (await get(`/invoices/${id}`)).status === "paid", {
+      message: "the invoice to be paid",
+    });
+    await create(`/payments/${paymentId}/refunds`, { amount: 300, reason: "goodwill" });
+    const page = await open(`/invoices/${id}`);
+    await button(page, "Refund").click();
+    await page.getByText("has not reached the payer yet").waitFor();
+    expect(await page.getByLabel("Amount").inputValue()).toBe("");
   });
 });
