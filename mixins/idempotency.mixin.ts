@@ -3,8 +3,6 @@
  * with that key get the stored response.
  */
 
-import { randomUUID } from "node:crypto";
-import { Stream } from "node:stream";
 import {
   type ActionSchema,
   type Context,
@@ -22,6 +20,7 @@ import {
   KeyInUseError,
   KeyReusedError,
 } from "./idempotency/errors.ts";
+import { StreamDigest } from "./idempotency/stream-digest.ts";
 import type { KeyedMeta } from "./outbox/join-or-begin.ts";
 import type { Store } from "./outbox/store.ts";
 import { buildCause, getBackbone } from "./service/backbone-of-service.ts";
@@ -149,6 +148,7 @@ async function runWithKey(
   );
   const usedByOldRelease =
     actorId !== SYSTEM_ACTOR && wasUsedByOldRelease(store.db, request);
+  const digest = StreamDigest.watch(ctx);
   const { answer, isRepeated } = await runOnce(
     store,
     { ...command, state: "running" },
@@ -164,6 +164,8 @@ async function runWithKey(
     },
     ctx,
   );
+  if (isRepeated) await digest?.compare(store.db, command._id);
+  else await digest?.store(store.db, command._id);
   (ctx.meta as IdempotencyMeta).idempotencyReplayed = isRepeated;
   return answer;
 }
@@ -176,12 +178,6 @@ const originalParams = new WeakMap<object, unknown>();
  */
 function readParams(ctx: Context): unknown {
   const rawParams: unknown = ctx.params ?? {};
-  // A stream's content is unknown before the action has read it. If no parameters identify the content, a random value
-  // is hashed, so that a repeated call is rejected instead of getting the response for what may be another file.
-  const isBareStream =
-    rawParams instanceof Stream ||
-    (getField(ctx, "stream") && Object.keys(rawParams as object).length === 0);
-  if (isBareStream) return randomUUID();
   const isRetry = Boolean(getField(ctx, "_retryAttempts"));
   const params: unknown =
     (isRetry && originalParams.get(rawParams as object)) ||

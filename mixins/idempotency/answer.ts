@@ -13,6 +13,8 @@ export interface ResponseDoc {
   _id: string;
   /** The SHA-256 hash of the call's parameters. It shows whether a key is reused with other parameters. */
   hash: string;
+  /** The SHA-256 hash of the stream that the action has read, if the call had no other parameters. */
+  streamDigest?: string;
   /** The response as JSON, or `ERASED_RESPONSE` if the response was erased, is encrypted, or was never stored. */
   answer: string;
   /** The id of the caller. It is absent in erased responses, and in responses that earlier releases have stored. */

@@ -64,18 +64,20 @@ it.each([
   ["as the parameters", (stream) => [stream, {}]],
   ["without parameters", (stream) => [{}, { stream }]],
 ])(
-  "rejects a second stream under the same idempotency key, if it is passed %s",
+  "replays the response for the same stream, and rejects another one, if it is passed %s",
   async (_, toCall) => {
     const { broker, callWithKey } = await startShop();
-    await callWithKey(() => "imported");
-    const send = (text) => {
-      const [params, options] = toCall(Readable.from([text]));
+    let stream = Readable.from([]);
+    await callWithKey(async () => (await stream.toArray()).join(""));
+    const send = (...chunks) => {
+      stream = Readable.from(chunks);
+      const [params, options] = toCall(stream);
       return broker.call("shop.run", params, {
         ...options,
         meta: { idempotencyKey: "upload" },
       });
     };
-    expect(await send("ada")).toBe("imported");
+    expect([await send("ada"), await send("a", "da")]).toEqual(["ada", "ada"]);
     await expect(send("cleo")).rejects.toMatchObject({ type: "IDEMPOTENCY_KEY_REUSED" });
   },
 );
