@@ -14,6 +14,7 @@ import { deepCopy } from "./deep-copy.ts";
 import { guardSession, RolledBack } from "./guard-session.ts";
 import { HeldLocks } from "./held-locks.ts";
 import { flushMicrotasks, Operation } from "./operation-queue.ts";
+import { registerRun } from "./scope.ts";
 import { recordNamespaces } from "./sharding.ts";
 import type { TransactionAttempt } from "./transaction-attempt.ts";
 
@@ -120,19 +121,32 @@ export class CallbackRun {
     attempt.isWriteOnly = false;
     attempt.batch?.writeAnything();
     attempt.preloaded = undefined;
-    // A command on the raw session would overtake an insert that is buffered, or that an adapter is still sending.
-    const isSending = writes.isSentForAdapter && writes.isSpeculative && !queue.failure;
-    if (!usesQueue && (writes.hasDeferred || isSending)) {
-      const databaseName = writes.disableDeferring();
-      warnOnce(
-        "BACKBONE_FUNCTION_REPEATED",
-        `The function of a transaction on ${databaseName} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
-      );
-      throw attempt.abort(new DeferralFailed());
-    }
-    return guardSession(attempt, () => {
+    if (!usesQueue && writes.hasDeferred) this.#restartForSession();
+    const session = guardSession(attempt, () => {
       this.#hasAborted = true;
     });
+    const isSending = (): boolean =>
+      writes.isSentForAdapter && writes.isSpeculative && !queue.failure;
+    if (usesQueue || !isSending()) return session;
+    // While an adapter is sending the buffered inserts, a wrapped collection waits in the queue, but any other would
+    // overtake them. The driver reads `hasEnded` when it begins a command, so that read shows which is the case.
+    const watchedSession = new Proxy(session, {
+      get: (_, key) =>
+        key === "hasEnded" && isSending()
+          ? this.#restartForSession()
+          : Reflect.get(session, key),
+    });
+    registerRun(watchedSession, this);
+    return watchedSession;
+  }
+
+  /** Makes the callback run again without buffered inserts, because a command on the session would overtake them. */
+  #restartForSession(): never {
+    warnOnce(
+      "BACKBONE_FUNCTION_REPEATED",
+      `The function of a transaction on ${this.attempt.writes.disableDeferring()} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
+    );
+    throw this.attempt.abort(new DeferralFailed());
   }
 
   /**

@@ -294,20 +294,36 @@ it("a read with tx.session sees an awaited insert while the adapter is sending i
   expect([count, await prices.countDocuments()]).toEqual([1, 1]);
 });
 
-it("an import from an iterator keeps its rows if it uses tx.session while a read through tx is sending them", async () => {
-  const { broker, db } = await startProducts();
-  const rows = [{ euros: 3 }, { euros: 4 }].values();
-  const counts = await broker
-    .getLocalService("products")
-    .transaction(null, async (tx) => {
-      for (const row of rows) await tx.collection("prices").insertOne(row);
-      return Promise.all([
-        tx.collection("prices").countDocuments({}),
-        tx.db.collection("prices").countDocuments({}, { session: tx.session }),
-      ]);
-    });
-  expect([...counts, await db.collection("prices").countDocuments()]).toEqual([2, 2, 2]);
-});
+it.each([
+  ["a read through tx", (tx) => tx.collection("prices").countDocuments({}), 2],
+  ["an adapter", (_, adapter) => adapter.count(), 0],
+])(
+  "an import from an iterator keeps its rows if it uses tx.session on tx.db while %s is sending them",
+  async (_, read, readCount) => {
+    const { broker, db, adapter } = await startProducts();
+    const rows = [{ euros: 3 }, { euros: 4 }].values();
+    const counts = await broker
+      .getLocalService("products")
+      .transaction(null, async (tx) => {
+        for (const row of rows) await tx.collection("prices").insertOne(row);
+        return Promise.all([
+          read(tx, adapter),
+          tx.db.collection("prices").countDocuments({}, { session: tx.session }),
+          tx.db
+            .collection("prices")
+            .find({}, { session: tx.session })
+            .toArray()
+            .then((found) => found.length),
+        ]);
+      });
+    expect([...counts, await db.collection("prices").countDocuments()]).toEqual([
+      readCount,
+      2,
+      2,
+      2,
+    ]);
+  },
+);
 
 it("a function runs once if it uses adapters in parallel after an insert, and tx.session after them", async () => {
   const { broker, db, adapter } = await startProducts();
