@@ -21,6 +21,7 @@ import { findDifferences, toComparable } from "../support/stored-formats/compare
 import { loadDatabases } from "../support/stored-formats/databases.ts";
 import { readEffects, replayAll } from "../support/stored-formats/effects.ts";
 import { PAUSED } from "../support/stored-formats/pauses.ts";
+import { CONTESTED } from "../support/stored-formats/proofs.ts";
 import { declareQueues, putMessages } from "../support/stored-formats/queues.ts";
 import {
   API_KEY,
@@ -307,6 +308,13 @@ describe.each(recordedFormats())(
       }
       await rest.login(RESIDENT, PASSWORD);
     });
+
+    if (format >= 11)
+      it("an account that was registered with two passwords still has none", async () => {
+        const credentials = { email: CONTESTED, password: PASSWORD };
+        const { body } = await product.rest.post("/auth/login", credentials);
+        expect(body.code).toBe("WRONG_CREDENTIALS");
+      });
 
     if (secrets)
       it("the login still requires the second factor, and accepts an app code or a recovery code", async () => {

@@ -30,18 +30,27 @@ async function cancelPaidBooking(house: House, { quiet }: Office): Promise<void>
   await quiet();
 }
 
-/** Corrects a fee that has a credit note of €230, of which the manager declares €20 a discount. */
-async function confirmDiscount(office: Office): Promise<void> {
+/**
+ * Charges a tenant a fee of €310, gives her a credit note of €230, and lets her leave after ten days.
+ * @returns the ids of the invoice and the credit note
+ */
+export async function creditLeavingTenant(
+  office: Office,
+  names: Record<"unit" | "tenant" | "plan", string>,
+): Promise<Record<"invoiceId" | "noteId", string>> {
   const { building, people, post, list, quiet } = office;
   const from = "2079-01-01";
-  const { id: unitId } = await post(`${building}/units`, { name: "E1", firstDay: from });
+  const { id: unitId } = await post(`${building}/units`, {
+    name: names.unit,
+    firstDay: from,
+  });
   const tenant = await post(`/units/${unitId}/contacts`, {
-    name: "Dora Discount",
+    name: names.tenant,
     relation: "tenant",
     from,
   });
   const plan = await post(`${building}/charge-plans`, {
-    name: "Garage",
+    name: names.plan,
     basis: "unit",
     amount: 31_000,
     interval: "month",
@@ -51,8 +60,10 @@ async function confirmDiscount(office: Office): Promise<void> {
   const run = await post(`/charge-plans/${plan.id}/runs`, { period: "2079-12" });
   await post(`/charge-runs/${run.id}/issue`);
   await quiet();
-  const [dora] = await list(`${building}/payer-accounts?q=Dora`);
-  const [{ id }] = await list(`/invoices?accountId=${dora.id}&status=issued`);
+  const [account] = await list(
+    `${building}/payer-accounts?q=${encodeURIComponent(names.tenant)}`,
+  );
+  const [{ id }] = await list(`/invoices?accountId=${account.id}&status=issued`);
   const note = await post(`/invoices/${id}/credit-notes`, {
     amount: 23_000,
     reason: "She leaves early, and the gate was broken",
@@ -61,9 +72,16 @@ async function confirmDiscount(office: Office): Promise<void> {
     to: "2079-12-10",
   });
   await quiet();
-  await post(`${building}/fee-corrections`, {
-    invoiceIds: [id],
-    discounts: [`${note.id}:2000`],
+  return { invoiceId: id, noteId: note.id };
+}
+
+/** Corrects a fee that has a credit note of €230, of which the manager declares €20 a discount. */
+async function confirmDiscount(office: Office): Promise<void> {
+  const names = { unit: "E1", tenant: "Dora Discount", plan: "Garage" };
+  const { invoiceId, noteId } = await creditLeavingTenant(office, names);
+  await office.post(`${office.building}/fee-corrections`, {
+    invoiceIds: [invoiceId],
+    discounts: [`${noteId}:2000`],
   });
-  await quiet();
+  await office.quiet();
 }

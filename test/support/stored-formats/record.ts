@@ -32,6 +32,7 @@ import { addIdentities } from "./identities.ts";
 import { leaveQuestionsOpen } from "./open-questions.ts";
 import { bookSauna, divideBankEntry, pauseConsumers } from "./pauses.ts";
 import { makePromises } from "./promises.ts";
+import { awaitProofs } from "./proofs.ts";
 import { putMessages, readTopology, takeMessages, withChannel } from "./queues.ts";
 import {
   API_KEY,
@@ -95,6 +96,7 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
     if (format >= 8) await declareEmergencies(house);
     if (format >= 9) await leaveQuestionsOpen(house, office);
     if (format >= 10) await makePromises(house, office);
+    if (format >= 11) await awaitProofs(house, office);
     if (format >= 7) {
       await divideBankEntry(office);
       await leaveSauna();
