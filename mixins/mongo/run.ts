@@ -8,6 +8,7 @@ import { TransactionEndedError } from "../util/errors/errors.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { BatchEnded, type DocumentIds } from "./batching/batch.ts";
 import { watchInsert } from "./batching/second-run.ts";
+import { createWaitingSession } from "./batching/waiting-session.ts";
 import type { Write } from "./batching/write.ts";
 import { DeferralFailed, listWrittenIds } from "./batching/write-buffer.ts";
 import { deepCopy } from "./deep-copy.ts";
@@ -110,43 +111,26 @@ export class CallbackRun {
    */
   lendSession(usesQueue = false): ClientSession {
     const { attempt } = this;
-    const { queue, writes } = attempt;
     this.assertOpen();
-    writes.mayDefer = false;
-    if (writes.hasDeferred && usesQueue) {
-      writes.disableDeferring();
-      writes.isSentForAdapter = true;
-      attempt.flush();
-    }
+    const bufferedDb = attempt.writes.stopDeferring();
+    if (bufferedDb && usesQueue) attempt.flush();
     attempt.isWriteOnly = false;
     attempt.batch?.writeAnything();
     attempt.preloaded = undefined;
-    if (!usesQueue && writes.hasDeferred) this.#restartForSession();
+    if (bufferedDb && !usesQueue) {
+      warnOnce(
+        "BACKBONE_FUNCTION_REPEATED",
+        `The function of a transaction on ${bufferedDb.databaseName} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
+      );
+      throw attempt.abort(new DeferralFailed());
+    }
     const session = guardSession(attempt, () => {
       this.#hasAborted = true;
     });
-    const isSending = (): boolean =>
-      writes.isSentForAdapter && writes.isSpeculative && !queue.failure;
-    if (usesQueue || !isSending()) return session;
-    // While an adapter is sending the buffered inserts, a wrapped collection waits in the queue, but any other would
-    // overtake them. The driver reads `hasEnded` when it begins a command, so that read shows which is the case.
-    const watchedSession = new Proxy(session, {
-      get: (_, key) =>
-        key === "hasEnded" && isSending()
-          ? this.#restartForSession()
-          : Reflect.get(session, key),
-    });
-    registerRun(watchedSession, this);
-    return watchedSession;
-  }
-
-  /** Makes the callback run again without buffered inserts, because a command on the session would overtake them. */
-  #restartForSession(): never {
-    warnOnce(
-      "BACKBONE_FUNCTION_REPEATED",
-      `The function of a transaction on ${this.attempt.writes.disableDeferring()} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
-    );
-    throw this.attempt.abort(new DeferralFailed());
+    if (usesQueue || !attempt.writes.isSpeculative) return session;
+    const waitingSession = createWaitingSession(attempt);
+    registerRun(waitingSession, this);
+    return waitingSession;
   }
 
   /**

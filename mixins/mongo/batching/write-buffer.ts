@@ -68,11 +68,7 @@ export class WriteBuffer {
    * the result.
    */
   readonly #byNamespace = new Map<string, CollectionWrites>();
-  /** Whether the buffer has awaited inserts. */
-  hasDeferred = false;
-  /** Whether awaited inserts were taken from the buffer because a moleculer-db adapter has joined the transaction. */
-  isSentForAdapter = false;
-  /** The database of the last awaited insert that was buffered. */
+  /** The database of the awaited inserts that are in the buffer. It is undefined if the buffer has no awaited inserts. */
   #deferredInsertDb: Db | undefined;
   /**
    * How many groups of writes with awaited inserts were taken from the buffer for sending, but have not been confirmed
@@ -82,6 +78,10 @@ export class WriteBuffer {
 
   get isEmpty(): boolean {
     return this.#byNamespace.size === 0;
+  }
+
+  get hasDeferred(): boolean {
+    return this.#deferredInsertDb !== undefined;
   }
 
   /**
@@ -119,19 +119,20 @@ export class WriteBuffer {
   admitDeferred({ db }: Collection, documents: readonly Document[]): boolean {
     if (!this.mayDefer || immediateInsertDatabases.has(db) || !isDeferrable(documents))
       return false;
-    this.hasDeferred = true;
     this.#deferredInsertDb = db;
     return true;
   }
 
   /**
-   * Stops buffering awaited inserts on the database of the last such insert, also in later transactions.
-   * @returns the name of that database
+   * Stops buffering awaited inserts. Call it before handing out the session, because commands on the raw session would
+   * overtake buffered inserts. If such inserts are already in the buffer, later transactions on their database won't
+   * buffer inserts either.
+   * @returns the database of those inserts, or undefined if the buffer has none
    */
-  disableDeferring(): string {
-    const db = this.#deferredInsertDb as Db;
-    disableDeferredInserts(db);
-    return db.databaseName;
+  stopDeferring(): Db | undefined {
+    this.mayDefer = false;
+    if (this.#deferredInsertDb) disableDeferredInserts(this.#deferredInsertDb);
+    return this.#deferredInsertDb;
   }
 
   /** Empties the buffer, and returns a function that sends the removed writes. */
@@ -139,7 +140,7 @@ export class WriteBuffer {
     const writes = [...this.#byNamespace.values()];
     const { hasDeferred } = this;
     this.#byNamespace.clear();
-    this.hasDeferred = false;
+    this.#deferredInsertDb = undefined;
     if (hasDeferred) this.#unconfirmedSends++;
     return () =>
       send(writes).then(

@@ -1,6 +1,6 @@
 /** Tests `OutboxAdapter`, the moleculer-db adapter that publishes an event for each change of an entity. */
 import { mock } from "node:test";
-import { expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import DbService from "moleculer-db";
 import Type from "typebox";
 import { consumerMixin, idempotencyMixin, outboxMixin } from "#backbone";
@@ -279,51 +279,57 @@ it("passing a URI to the adapter causes a warning that does not reveal the passw
   ]);
 });
 
-it("a read with tx.session sees an awaited insert while the adapter is sending it", async () => {
-  const { broker, db, adapter } = await startProducts();
-  const prices = broker.backbone.client.db(db.databaseName).collection("prices");
-  const [, count] = await broker
-    .getLocalService("products")
-    .transaction(null, async (tx) => {
-      await tx.collection("prices").insertOne({ euros: 3 });
-      return Promise.all([
-        adapter.count(),
-        prices.countDocuments({}, { session: tx.session }),
+describe.each([
+  ["a read through tx", (tx) => tx.collection("prices").countDocuments({})],
+  ["an adapter", (_, adapter) => adapter.count()],
+])("while %s is sending awaited inserts", (_, read) => {
+  const getRawDb = (_, { client, db }) => client.db(db.databaseName);
+
+  it.each([
+    ["tx.db", (tx) => tx.db],
+    ["the driver's own database", getRawDb],
+  ])(
+    "commands with tx.session on %s see the inserts, and an import from an iterator keeps its rows",
+    async (_, getDb) => {
+      const { broker, db, adapter } = await startProducts();
+      await db.createCollection("logs");
+      const rows = [{ euros: 3 }, { euros: 4 }].values();
+      const [, count, found] = await broker
+        .getLocalService("products")
+        .transaction(null, async (tx) => {
+          for (const row of rows) await tx.collection("prices").insertOne(row);
+          const prices = getDb(tx, adapter).collection("prices");
+          return Promise.all([
+            read(tx, adapter),
+            prices.countDocuments({}, { session: tx.session }),
+            prices.find({}, { session: tx.session }).toArray(),
+            getDb(tx, adapter).collection("logs").insertOne({}, { session: tx.session }),
+          ]);
+        });
+      expect([
+        count,
+        found.length,
+        await db.collection("prices").countDocuments(),
+        await db.collection("logs").countDocuments(),
+      ]).toEqual([2, 2, 2, 1]);
+    },
+  );
+
+  it("a write with tx.session is not stored if MongoDB rejects the inserts", async () => {
+    const { broker, db, adapter } = await startProducts();
+    await db.createCollection("logs");
+    await db.collection("prices").insertOne({ _id: 1 });
+    const importing = broker.getLocalService("products").transaction(null, async (tx) => {
+      await tx.collection("prices").insertOne({ _id: 1 });
+      await Promise.all([
+        read(tx, adapter),
+        getRawDb(tx, adapter).collection("logs").insertOne({}, { session: tx.session }),
       ]);
     });
-  expect([count, await prices.countDocuments()]).toEqual([1, 1]);
+    await expect(importing).rejects.toMatchObject({ code: 11000 });
+    expect(await db.collection("logs").countDocuments()).toBe(0);
+  });
 });
-
-it.each([
-  ["a read through tx", (tx) => tx.collection("prices").countDocuments({}), 2],
-  ["an adapter", (_, adapter) => adapter.count(), 0],
-])(
-  "an import from an iterator keeps its rows if it uses tx.session on tx.db while %s is sending them",
-  async (_, read, readCount) => {
-    const { broker, db, adapter } = await startProducts();
-    const rows = [{ euros: 3 }, { euros: 4 }].values();
-    const counts = await broker
-      .getLocalService("products")
-      .transaction(null, async (tx) => {
-        for (const row of rows) await tx.collection("prices").insertOne(row);
-        return Promise.all([
-          read(tx, adapter),
-          tx.db.collection("prices").countDocuments({}, { session: tx.session }),
-          tx.db
-            .collection("prices")
-            .find({}, { session: tx.session })
-            .toArray()
-            .then((found) => found.length),
-        ]);
-      });
-    expect([...counts, await db.collection("prices").countDocuments()]).toEqual([
-      readCount,
-      2,
-      2,
-      2,
-    ]);
-  },
-);
 
 it("a function runs once if it uses adapters in parallel after an insert, and tx.session after them", async () => {
   const { broker, db, adapter } = await startProducts();
