@@ -122,3 +122,22 @@ it("logs logins, a denied request, a reused refresh token and a lockout with the
     `POST /api/v1/auth/login 401 WRONG_CREDENTIALS ${sender} (9 more in the last minute)`,
   ]);
 });
+
+it("logs whose account a token from an e-mail has verified, reset or moved", async () => {
+  await rest.renew(admin);
+  const info = jest.spyOn(broker.getLogger("security"), "info").mockClear();
+  const { id: userId } = await rest.newPerson(admin, "Bea");
+  const { token } = await broker.call("iam.resetToken", { userId });
+  await post("/auth/reset-password", { token, password: "seven quiet owls in a barn" });
+  await rest.as(admin).post(`/users/${userId}/email`, { email: "bea@example.org" });
+  const { emailChange } = await iamDb.collection("users").findOne({ _id: userId });
+  const { change } = await broker.call("iam.emailChange", {
+    userId,
+    changeId: emailChange.id,
+  });
+  await post("/auth/confirm-email", { token: change.tokens.new });
+  for (const route of ["verify-email", "reset-password", "confirm-email"])
+    expect(info).toHaveBeenCalledWith(
+      expect.stringMatching(`/auth/${route} 20. OK user=${userId} `),
+    );
+});

@@ -96,9 +96,10 @@ async function startEmailChange(
 
 export const confirmEmail = implement(
   "iam.confirmEmail",
-  async ({ deps, params, actorOrNull, store }) => {
+  async ({ deps, logAccount, params, actorOrNull, store }) => {
     const { keys } = await deps.loadSecrets();
     const { userId, changeId, side } = readEmailToken(keys, params.token);
+    logAccount(userId);
     return store
       .inTransaction(async (tx) => {
         const user = await users(tx).findOne({ _id: userId });

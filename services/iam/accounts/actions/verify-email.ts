@@ -32,10 +32,11 @@ export const verificationToken = implement(
 
 export const verifyEmail = implement(
   "iam.verifyEmail",
-  async ({ deps: { loadSecrets }, params, store, now }) => {
+  async ({ deps: { loadSecrets }, logAccount, params, store, now }) => {
     const { token, password, ...profile } = params;
     const { tokens } = await loadSecrets();
     const { userId, email, registrationId } = await tokens.readVerification(token, now);
+    logAccount(userId);
     if (password !== undefined)
       await checkPassword(password, [email, profile.displayName ?? ""]);
     const passwordHash = password && (await hashPassword(password));

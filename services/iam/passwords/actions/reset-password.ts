@@ -11,11 +11,18 @@ import { checkPassword } from "../strength.ts";
 
 export const resetPassword = implement(
   "iam.resetPassword",
-  async ({ deps: { loadSecrets, invalidateActorCache }, params, store, now }) => {
+  async ({
+    deps: { loadSecrets, invalidateActorCache },
+    logAccount,
+    params,
+    store,
+    now,
+  }) => {
     const { token, password, ...profile } = params;
     const { tokens } = await loadSecrets();
     const claims = await tokens.readReset(token, now);
     const { userId } = claims;
+    logAccount(userId);
     const fitsToken = (user: UserDoc): boolean =>
       isDeepStrictEqual(toResetClaims(user), claims);
     const account = await findUser(store.db, userId);
