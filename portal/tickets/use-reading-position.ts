@@ -3,7 +3,8 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 
 /**
  * Keeps the text still when an entry arrives while the user has scrolled up. On a phone, the timeline is anchored at its
- * end, so new entries push the others up. Chrome and Firefox correct that themselves, but Safari does not.
+ * end, so new entries push the others up. The browser's scroll anchoring can't be used for this: Safari has none, and
+ * Chrome's also hides a new entry if the timeline is a fraction of a pixel away from its end.
  * @returns the ref for the element that scrolls
  */
 export function useReadingPosition(): RefObject<HTMLDivElement | null> {
@@ -15,7 +16,7 @@ export function useReadingPosition(): RefObject<HTMLDivElement | null> {
     const now = timeline?.querySelector("[role=log]")?.lastElementChild;
     lastEntry.current = now;
     if (!timeline || !now || !before?.isConnected) return;
-    if (timeline.scrollTop > -1 || CSS.supports("overflow-anchor", "auto")) return;
+    if (timeline.scrollTop > -1) return;
     timeline.scrollTop -=
       now.getBoundingClientRect().bottom - before.getBoundingClientRect().bottom;
   });
