@@ -7,6 +7,7 @@ import { dropDraft } from "./drafts.ts";
 import { ConflictNotice, RestoredNotice } from "./edit-notices.tsx";
 import { type Edits, findConflicts } from "./edits.ts";
 import { readFormData } from "./number-field.tsx";
+import { sendInTurn } from "./open-drafts.ts";
 import { ErrorAlert, type Explanations } from "./problem.tsx";
 import { useEdits } from "./use-edits.ts";
 
@@ -79,13 +80,21 @@ export function Form(props: FormProps): VNode {
     return findConflicts(form, edits.record()).length === 0 && form.reportValidity();
   }
 
+  /** Returns whether the form is still shown with some input, after an earlier send has removed its part. */
+  async function hasUnsentEdits(form: HTMLFormElement): Promise<boolean> {
+    // Wait one tick, because the removed photos disappear only when the form is rendered again.
+    await pause(0);
+    return form.isConnected && edits.record().size > 0;
+  }
+
   async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     // A dialog's form can be nested in another form, which must not be submitted too.
     event.stopPropagation();
     const form = event.currentTarget as HTMLFormElement;
     let submittedEdits: Edits | undefined;
-    const hasSucceeded = await run(async () => {
+    async function send(isAfterSuccess = false): Promise<void> {
+      if (isAfterSuccess && !(await hasUnsentEdits(form))) return;
       if (props.isEditing && !(await refreshAndValidate(form))) return;
       submittedEdits = edits.record();
       await latestProps.current.onSubmit(
@@ -93,7 +102,10 @@ export function Form(props: FormProps): VNode {
       );
       if (props.resetsOnSuccess) edits.removeSent(submittedEdits);
       else if (draft) dropDraft(draft);
-    });
+    }
+    const hasSucceeded = await run(() =>
+      draft && props.resetsOnSuccess ? sendInTurn(draft, send) : send(),
+    );
     if (!hasSucceeded || !submittedEdits) return;
     edits.markSaved(submittedEdits);
     props.onDone?.();

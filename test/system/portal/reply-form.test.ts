@@ -114,6 +114,32 @@ describeInChromium("the reply form", () => {
     expect((await read(`${path}/attachments`)).items).toHaveLength(1);
   });
 
+  it.each([
+    ["nothing", "", []],
+    ["only the added sentence", " It is the top one.", ["It is the top one."]],
+  ])(
+    "pressing Send again after the ticket was left during a send sends %s",
+    async (name, added, addedComments) => {
+      const title = `The bell rings ${name}`;
+      const path = await report(title);
+      const page = await open(ann, path);
+      await field(page).fill("Here is the bell.");
+      await addPhoto(page, "bell.png");
+      const release = await sendSlowly(page, "**/attachments");
+      await page.locator("[data-back]").click();
+      await link(page, title).click();
+      await button(page, "Remove bell.png").waitFor();
+      await field(page).press("End");
+      await field(page).pressSequentially(added);
+      await button(page, "Send").click();
+      await page.locator(".composer [aria-disabled=true]").waitFor();
+      await release();
+      await waitUntilSent(page);
+      expect(await readComments(path)).toEqual(["Here is the bell.", ...addedComments]);
+      expect((await read(`${path}/attachments`)).items).toHaveLength(1);
+    },
+  );
+
   it("a photo and a sentence that are added during a send stay in the form, also after a reload", async () => {
     const path = await report();
     const page = await open(ann, path);
@@ -300,8 +326,15 @@ describeInChromium("a small phone", () => {
     for (let number = 1; number <= 8; number++) await say(`News ${number}.`);
     const page = await open(ann, path);
     async function expectInView(text: string): Promise<void> {
-      const entry = await page.getByRole("log").getByText(text).boundingBox();
-      const { y, height } = await page.locator(".timeline").boundingBox();
+      // Both boxes are read at once, because the form below the timeline may change its height in between.
+      const [entry, { y, height }] = await page
+        .getByRole("log")
+        .getByText(text)
+        .evaluate((element) =>
+          [element, element.closest(".timeline")].map((box) =>
+            box.getBoundingClientRect().toJSON(),
+          ),
+        );
       expect(entry.y).toBeGreaterThan(y);
       expect(entry.y + entry.height).toBeLessThan(y + height);
     }
@@ -315,6 +348,20 @@ describeInChromium("a small phone", () => {
     await resolve(path);
     await button(page, "Yes, it is fixed").click();
     await expectInView("Closed");
+  });
+
+  it("a message that arrives doesn't move the text of a resident who has scrolled up", async () => {
+    const path = await report();
+    const say = (body: string) =>
+      rest.ok(201, rest.as(carl).post(`${path}/comments`, { body }));
+    for (let number = 1; number <= 8; number++) await say(`News ${number}.`);
+    const page = await open(ann, path);
+    const first = page.getByRole("log").getByText("News 1.");
+    await first.scrollIntoViewIfNeeded();
+    const { y } = await first.boundingBox();
+    await say("I am on my way.");
+    await page.getByRole("log").getByText("I am on my way.").waitFor();
+    expect(Math.abs((await first.boundingBox()).y - y)).toBeLessThan(2);
   });
 
   it("an optional time can be cleared with a button, because an iPhone's picker can't", async () => {
