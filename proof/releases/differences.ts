@@ -340,6 +340,24 @@ const DIFFERENCES: readonly Difference[] = [
         "corrects: it compares the exact content security policy of a download, which lacked frame-ancestors.",
     }),
   ),
+  {
+    since: "1.8.0",
+    file: "e2e/platform/authorization",
+    tests: ["every route has a row in the matrix, and every row has a route"],
+    reason: "accepts more: there is a new route.",
+  },
+  ...["e2e/session-cookie", "e2e/iam/session-cookie"].map(
+    (file): Difference => ({
+      since: "1.8.0",
+      file,
+      tests: [
+        "is in no answer, is replaced at each use, and ends with the logout",
+        "the token is never in a response body, is rotated on each refresh, and is invalid after logout",
+      ],
+      reason:
+        "internals: it expects the session's cookie to be the only one. That cookie is unchanged, and a second one follows it.",
+    }),
+  ),
 ];
 
 const isLater = (a: string, b: string): boolean =>
