@@ -8,14 +8,12 @@ import { TransactionEndedError } from "../util/errors/errors.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { BatchEnded, type DocumentIds } from "./batching/batch.ts";
 import { watchInsert } from "./batching/second-run.ts";
-import { createWaitingSession } from "./batching/waiting-session.ts";
 import type { Write } from "./batching/write.ts";
 import { DeferralFailed, listWrittenIds } from "./batching/write-buffer.ts";
 import { deepCopy } from "./deep-copy.ts";
 import { guardSession, RolledBack } from "./guard-session.ts";
 import { HeldLocks } from "./held-locks.ts";
 import { flushMicrotasks, Operation } from "./operation-queue.ts";
-import { registerRun } from "./scope.ts";
 import { recordNamespaces } from "./sharding.ts";
 import type { TransactionAttempt } from "./transaction-attempt.ts";
 
@@ -124,13 +122,9 @@ export class CallbackRun {
       );
       throw attempt.abort(new DeferralFailed());
     }
-    const session = guardSession(attempt, () => {
+    return guardSession(attempt, () => {
       this.#hasAborted = true;
     });
-    if (usesQueue || !attempt.writes.isSpeculative) return session;
-    const waitingSession = createWaitingSession(attempt);
-    registerRun(waitingSession, this);
-    return waitingSession;
   }
 
   /**

@@ -8,6 +8,7 @@ import type { EventMeta } from "../amqp/envelope.ts";
 import type { InputRestorer } from "../compat/restore-input/input-restorer.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
+import { lendWaitingSession } from "../mongo/batching/waiting-session.ts";
 import type { SendWrites } from "../mongo/batching/write-buffer.ts";
 import { deepCopy } from "../mongo/deep-copy.ts";
 import type { CallbackRun } from "../mongo/run.ts";
@@ -225,7 +226,7 @@ export function openTx<O extends string>(
 const RUN = Symbol("run");
 const SESSION_PROPERTY: PropertyDescriptor = {
   get(this: { [RUN]: CallbackRun }): ClientSession {
-    return this[RUN].lendSession();
+    return lendWaitingSession(this[RUN]);
   },
   enumerable: true,
   configurable: true,

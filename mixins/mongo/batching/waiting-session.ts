@@ -5,7 +5,8 @@
  */
 import type { ClientSession } from "mongodb";
 import { getField } from "../../util/values/get-field.ts";
-import type { TransactionAttempt } from "../transaction-attempt.ts";
+import type { CallbackRun } from "../run.ts";
+import { registerRun } from "../scope.ts";
 
 interface Topology {
   selectServer(selector: unknown, options?: { session?: object }): Promise<unknown>;
@@ -15,11 +16,13 @@ const waitsBySession = new WeakMap<object, () => Promise<void>>();
 const wrappedTopologies = new WeakSet<Topology>();
 
 /**
- * Returns an alias of the attempt's session, whose commands wait until the buffered inserts have been accepted. They
- * fail if the attempt has failed, because they would otherwise run outside the transaction.
+ * Returns the session for `tx.session`. While inserts are being sent, it is an alias whose commands wait for them. Those
+ * commands fail if the attempt has failed, because they would otherwise run outside the transaction.
  */
-export function createWaitingSession(attempt: TransactionAttempt): ClientSession {
-  const { client, queue, session, writes } = attempt;
+export function lendWaitingSession(run: CallbackRun): ClientSession {
+  const session = run.lendSession();
+  const { client, queue, writes } = run.attempt;
+  if (!writes.isSpeculative) return session;
   const topology = getField(client, "topology") as Topology | undefined;
   if (topology?.selectServer && !wrappedTopologies.has(topology)) wrap(topology);
   const alias = new Proxy(session, {});
@@ -29,6 +32,7 @@ export function createWaitingSession(attempt: TransactionAttempt): ClientSession
     await sending;
     queue.throwFailure();
   });
+  registerRun(alias, run);
   return alias;
 }
 
