@@ -20,7 +20,7 @@ const SKIPPED = [
     "needs an authenticator, and is stored like the device of a login",
   ],
   [
-    /^iam\.(register|verifyEmail|acceptInvitation) (email|displayName)/,
+    /^iam\.(register|verifyEmail|resetPassword|acceptInvitation) (email|displayName)/,
     "the account's name and address, which erasure.test.ts covers",
   ],
   [/^iam\.(login|forgotPassword) email/, "the account's address"],
