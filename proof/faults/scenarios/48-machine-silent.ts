@@ -3,9 +3,11 @@
  * transporter, whose queues were on that machine.
  */
 import { setTimeout as delay } from "node:timers/promises";
+import type { Machine } from "#harness/machine";
+import { waitFor } from "#harness/waits";
 import type { Lab } from "../lib/lab.ts";
 import { findLongestGap, formatStatusCounts, readEffectTimes } from "../lib/measure.ts";
-import { CLUSTER_PORTS } from "../partitions/broker.ts";
+import { type Broker, CLUSTER_PORTS } from "../partitions/broker.ts";
 import {
   expectNoExits,
   partitionScenario,
@@ -22,7 +24,8 @@ export default partitionScenario({
   fault:
     "On three machines with the recommended settings, the machine with all RabbitMQ clients stops responding. Later its RabbitMQ is cut off, together with the gateway on that machine.",
   layout: { brokers: 3, settings: "advised", mongo: "one" },
-  async run(lab, { network, machines: [firstMachine, secondMachine, thirdMachine] }) {
+  async run(lab, { network, machines, brokers: [firstBroker, secondBroker] }) {
+    const [firstMachine, secondMachine, thirdMachine] = machines;
     const gateway = await startNodeOn(lab, secondMachine, ["gateway"]);
     await startNodeOn(lab, thirdMachine, ["probe", "relay", "alpha", "beta"]);
     await waitUntilHealthy(gateway);
@@ -50,10 +53,9 @@ export default partitionScenario({
     });
     await waitUntilHealthy(gateway);
 
-    // After a restart, the gateway connects to the first RabbitMQ server again, while the other node stays on another
-    // server.
-    await gateway.stop();
-    await gateway.start();
+    // The reconnections may have left each node on any server, but the next cut must separate the two.
+    await moveTransporter(lab, secondMachine, firstBroker);
+    await moveTransporter(lab, thirdMachine, secondBroker);
     await waitUntilHealthy(gateway);
     network.cut(firstMachine, { ports: CLUSTER_PORTS });
     const splitGapMs = await measureRequestGap(lab);
@@ -70,6 +72,41 @@ export default partitionScenario({
     return { happened: formatStatusCounts(lab.rest.responses), healedMs };
   },
 });
+
+interface Connection {
+  name: string;
+  node: string;
+  peer_host?: string;
+  client_properties?: { connection_name?: string };
+}
+
+/** Closes the transporter's connection of the node on `machine`, until that node has connected to `broker`. */
+async function moveTransporter(
+  lab: Lab,
+  machine: Machine,
+  broker: Broker,
+): Promise<void> {
+  const closeOthers = async (): Promise<boolean> => {
+    const connections = (await broker.get<Connection[]>("/api/connections")).filter(
+      ({ peer_host, client_properties }) =>
+        peer_host === machine.address &&
+        client_properties?.connection_name?.startsWith("transporter"),
+    );
+    const others = connections.filter(({ node }) => node !== broker.name);
+    // A failure is ignored, because the list may still show a connection that has closed.
+    await Promise.allSettled(
+      others.map(({ name }) =>
+        lab.management("DELETE", `/api/connections/${encodeURIComponent(name)}`),
+      ),
+    );
+    return connections.length > 0 && others.length === 0;
+  };
+  await waitFor(closeOthers, {
+    deadlineMs: 120_000,
+    everyMs: 2_000,
+    message: `a connection from ${machine.address} to ${broker.name}`,
+  });
+}
 
 /** Waits for `durationMs`, and returns the longest time in that period without a successful request, in milliseconds. */
 async function measureRequestGap(lab: Lab, durationMs = CUT_MS): Promise<number> {
