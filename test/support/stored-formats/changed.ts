@@ -100,7 +100,7 @@ export const CHANGED: readonly AllowedChange[] = [
     reason: "It left out opening balances, although they counted as overdue.",
   },
   {
-    route: /^\/ops\/(events|deliveries)$/,
+    route: /^\/ops\/(events|deliveries|counts)$/,
     field: /^nextCursor$/,
     reason: "A cursor is tied to the name of its database, which each run chooses anew.",
   },
