@@ -87,6 +87,7 @@ jobs:
           - npm run test:release -- 1.5.0
           - npm run test:release -- 1.6.0
           - npm run test:release -- 1.7.0
+          - npm run test:release -- 1.8.0
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     container: *container
