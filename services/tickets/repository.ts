@@ -159,23 +159,6 @@ export async function loadGroup(
   return [mainTicket, ...duplicates.toSorted((a, b) => a.number - b.number)];
 }
 
-/** Loads those duplicates of the tickets that have a marketplace job, and groups them by their main ticket's id. */
-export async function loadDuplicateJobs(
-  source: DbOrTx,
-  mainTickets: readonly TicketDoc[],
-): Promise<Map<string | undefined, TicketDoc[]>> {
-  const duplicates = await tickets(source)
-    .find({
-      "mergedInto.id": { $in: mainTickets.map(({ _id }) => _id) },
-      work: { $ne: null },
-    })
-    .toArray();
-  return Map.groupBy(
-    duplicates.toSorted((a, b) => a.number - b.number),
-    ({ mergedInto }) => mergedInto?.id,
-  );
-}
-
 /** A filter that selects the attachments or comments of one or more tickets. */
 type TicketIdFilter = { ticketId: string | { $in: string[] } };
 

@@ -1,9 +1,9 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { loadDuplicateJobsOf } from "../merging/duplicate-jobs.ts";
 import { loadDuplicates } from "../merging/load-duplicates.ts";
 import { canReadDuplicates, canWorkOn, type TicketDoc } from "../model.ts";
 import { loadTicketNames } from "../names.ts";
-import { loadDuplicateJobs } from "../repository.ts";
 import { viewTicket } from "../views.ts";
 
 export const get = implement("tickets.get", async (context) => {
@@ -12,12 +12,12 @@ export const get = implement("tickets.get", async (context) => {
   if (!ticket || !canWorkOn(actor, ticket)) throw new NotFoundError("The ticket");
   const [names, duplicateJobs, listDuplicates] = await Promise.all([
     loadTicketNames(context, [ticket]),
-    loadDuplicateJobs(store.db, [ticket]),
+    loadDuplicateJobsOf(store.db, ticket),
     canReadDuplicates(actor, ticket) ? loadDuplicates(context, [ticket._id]) : undefined,
   ]);
   const duplicates = listDuplicates?.(ticket._id) ?? [];
   const view = {
-    ...viewTicket(ticket, names, duplicateJobs.get(ticket._id)),
+    ...viewTicket(ticket, names, duplicateJobs),
     ...(duplicates.length > 0 && { duplicates }),
   };
   const { reporterId: userId, buildingId } = ticket;

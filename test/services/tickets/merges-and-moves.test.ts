@@ -170,6 +170,23 @@ describe("a marketplace job", () => {
     expect(await main.get()).toMatchObject({ jobId: null });
   });
 
+  it("of a duplicate is found with one query for simultaneous requests, and each gets its own", async () => {
+    const [{ main, duplicate }, other] = [await mergeTwo(), await report()];
+    const { jobId } = await hire(duplicate);
+    await tickets.db.command({ profile: 2 });
+    const views = await Promise.all(
+      [main, other, main].map(({ id, reporter }) =>
+        tickets.as(reporter)("tickets.get", { id }),
+      ),
+    ).finally(() => tickets.db.command({ profile: 0 }));
+    expect(views).toMatchObject([{ jobId }, { jobId: null }, { jobId }]);
+    const profile = tickets.db.collection("system.profile");
+    expect(
+      await profile.countDocuments({ "command.filter.work": { $exists: true } }),
+    ).toBe(1);
+    await profile.drop();
+  });
+
   it.each([
     ["completed", "completed", "resolved"],
     ["cancelled", "completed", "resolved"],

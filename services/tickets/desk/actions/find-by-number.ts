@@ -1,7 +1,7 @@
 import { mapPage } from "#backbone/contracts";
 import { implement } from "#shared/domain/implement";
+import { loadDuplicateJobs } from "../../merging/duplicate-jobs.ts";
 import { loadTicketNames } from "../../names.ts";
-import { loadDuplicateJobs } from "../../repository.ts";
 import { viewTicket } from "../../views.ts";
 import { pageOfTickets } from "../page.ts";
 import { buildScopes, includeDuplicates } from "../scope.ts";

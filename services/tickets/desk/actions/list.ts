@@ -1,9 +1,9 @@
 import { mapPage } from "#backbone/contracts";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { loadDuplicateJobs } from "../../merging/duplicate-jobs.ts";
 import { loadDuplicates } from "../../merging/load-duplicates.ts";
 import { loadTicketNames } from "../../names.ts";
-import { loadDuplicateJobs } from "../../repository.ts";
 import { viewTicket } from "../../views.ts";
 import { addCovers } from "../covers.ts";
 import { pageOfTickets } from "../page.ts";
