@@ -12,6 +12,7 @@ import type {
   Collection,
   CountDocumentsOptions,
   DeleteOptions,
+  DeleteResult,
   DistinctOptions,
   Document,
   Filter,
@@ -184,9 +185,19 @@ export class SessionCollection<T extends Document> {
   find(filter: Filter<T> = {}, options?: FindOptions): FindCursor<WithId<T>> {
     return this.#collection.find(filter, this.#withSession(options));
   }
+  countDocuments(filter?: Filter<T>, options?: CountDocumentsOptions): Promise<number>;
+  countDocuments(filter: Filter<T>, options?: CountDocumentsOptions): Promise<number>;
   countDocuments(filter: Filter<T> = {}, options?: CountDocumentsOptions) {
     return this.#collection.countDocuments(filter, this.#withSession(options));
   }
+  aggregate<R extends Document>(
+    pipeline?: Document[],
+    options?: AggregateOptions,
+  ): AggregationCursor<R>;
+  aggregate<R extends Document>(
+    pipeline: Document[],
+    options?: AggregateOptions,
+  ): AggregationCursor<R>;
   aggregate<R extends Document>(
     pipeline: Document[] = [],
     options?: AggregateOptions,
@@ -273,9 +284,13 @@ export class SessionCollection<T extends Document> {
   ): Promise<WithId<T> | null> {
     return this.#collection.findOneAndDelete(filter, this.#withSession(options));
   }
+  deleteOne(filter?: Filter<T>, options?: DeleteOptions): Promise<DeleteResult>;
+  deleteOne(filter: Filter<T>, options?: DeleteOptions): Promise<DeleteResult>;
   deleteOne(filter: Filter<T> = {}, options?: DeleteOptions) {
     return this.#collection.deleteOne(filter, this.#withSession(options));
   }
+  deleteMany(filter?: Filter<T>, options?: DeleteOptions): Promise<DeleteResult>;
+  deleteMany(filter: Filter<T>, options?: DeleteOptions): Promise<DeleteResult>;
   deleteMany(filter: Filter<T> = {}, options?: DeleteOptions) {
     return this.#collection.deleteMany(filter, this.#withSession(options));
   }

@@ -28,6 +28,13 @@ const orders = tx.collection<Order>("orders");
 (await orders.findOne({}))?.total;
 declare const found: Awaited<ReturnType<typeof orders.findOne>>;
 found satisfies Order | null;
+type Method = (typeof orders)[
+  | "countDocuments"
+  | "aggregate"
+  | "deleteOne"
+  | "deleteMany"];
+declare const firstArgument: Parameters<Method>[0];
+firstArgument satisfies object;
 
 (await tx.collection("untyped").distinct("_id")).map((id) => id as string);
 declare const list: Order[];
