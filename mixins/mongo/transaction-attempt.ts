@@ -67,6 +67,8 @@ export class TransactionAttempt {
   isRehearsal = false;
   /** Whether this is either of those two executions. */
   isStrict = false;
+  /** With `strict`, the first collection into which `later` has inserted a plain object without `_id`. */
+  collectionWithoutId: string | undefined;
   /** The alias of `session` that the callbacks get as `tx.session`. It is created at the first use. */
   waitingSession: ClientSession | undefined;
   /**

@@ -21,6 +21,7 @@ import { isPlainObject } from "../../util/values/checkpoint.ts";
 import { rejectPromises } from "../../util/values/promises.ts";
 import { normalizeWrite } from "../filters.ts";
 import type { CallbackRun } from "../run.ts";
+import type { TransactionAttempt } from "../transaction-attempt.ts";
 import { showId } from "./instance-ids.ts";
 import { snapshot } from "./snapshot.ts";
 import type { Write, WriteCall } from "./write.ts";
@@ -96,13 +97,15 @@ export class Later<T extends Document> {
 
   #insert(document: Document, call: WriteCall, index: number): void {
     if (!this.#run) throw new TransactionEndedError();
-    const { client, isStrict } = this.#run.attempt;
+    const { attempt } = this.#run;
+    const { client } = attempt;
     // A plain object gets no id, because a loop may reuse it. An instance of a class gets its id when it is sent, so
     // that copies of it get their own.
     const isPlain = isPlainObject(document);
     const needsId =
       !isPlain && document._id == null && !call.options?.forceServerObjectId;
-    if (isPlain && isStrict) warnOnReadOfId(document, this.#collection);
+    if (isPlain && attempt.isStrict)
+      warnOfMissingId(attempt, document, this.#collection.collectionName);
     const instance = needsId ? document : undefined;
     const copy = () => this.#copy({ name: "insertOne" as const, document });
     const write = instance?.toBSON ? showId(client, instance, copy) : copy();
@@ -133,23 +136,24 @@ export class Later<T extends Document> {
   }
 }
 
-/** Gives a document without `_id` a hidden `_id` property that stays undefined, and warns when code reads it. */
-function warnOnReadOfId(document: Document, { collectionName }: Collection): void {
-  if ("_id" in document) return;
-  Reflect.defineProperty(document, "_id", {
-    configurable: true,
-    get: () =>
-      warnOnce(
-        "BACKBONE_MISSING_ID",
-        `The _id of a document was read after a later insert into ${collectionName}, which leaves it undefined; remedy: create the document with _id: new ObjectId().`,
-      ),
-    set(value: unknown) {
-      Object.defineProperty(this, "_id", {
-        value,
-        configurable: true,
-        enumerable: true,
-        writable: true,
-      });
-    },
-  });
+/**
+ * Warns if a field of the document is undefined, and its name suggests that it should hold the id of an object that the
+ * transaction has inserted without one. A getter on that object would catch every read, but validators would see it.
+ */
+function warnOfMissingId(
+  attempt: TransactionAttempt,
+  document: Document,
+  collectionName: string,
+): void {
+  const { collectionWithoutId } = attempt;
+  if (document._id == null) attempt.collectionWithoutId ??= collectionName;
+  if (!collectionWithoutId) return;
+  const field = Object.keys(document).find(
+    (name) => /.(Id|ID|_id)$/.test(name) && document[name] === undefined,
+  );
+  if (field)
+    warnOnce(
+      "BACKBONE_MISSING_ID",
+      `The field ${field} of a document for ${collectionName} is undefined, after a later insert into ${collectionWithoutId} has left an _id undefined; remedy: if the field refers to that document, create that document with _id: new ObjectId().`,
+    );
 }

@@ -179,18 +179,22 @@ it("updates and deletes with a hint share a command, and an unknown index still 
   expect(calls.filter(({ collectionName }) => collectionName === "rows")).toEqual([]);
 });
 
-it("with strict, reading the missing id of an inserted document warns, and setting it does not", async () => {
-  const row = { n: 1 };
-  await strict.transaction(async (tx) => rows(tx).later.insertMany([row, row]));
-  row._id = "chosen";
-  expect([{ ...row }, warnings]).toEqual([{ n: 1, _id: "chosen" }, []]);
+it("with strict, an inserted object gets no property, and only a reference to its missing id warns", async () => {
+  const row = { n: 1, note: undefined, paid: undefined };
+  await strict.transaction(async (tx) => {
+    rows(tx).later.insertOne({ _id: "first", parentId: undefined });
+    rows(tx).later.insertMany([row, row]);
+    await rows(tx).findOne({ n: row.n, ownerId: row._id ?? null });
+  });
+  expect([Reflect.ownKeys(row), "_id" in row]).toEqual([["n", "note", "paid"], false]);
+  expect(warnings).toEqual([]);
   await strict.transaction(async (tx) => {
     const order = {};
     rows(tx).later.insertOne(order);
     rows(tx).later.insertOne({ orderId: order._id });
   });
   expect(warnings).toEqual([
-    expect.stringMatching(/later insert into rows.*new ObjectId/),
+    expect.stringMatching(/orderId .*later insert into rows.*new ObjectId/),
   ]);
 });
 
