@@ -10,7 +10,7 @@ import { DOCUMENTS } from "../../support/sets/house-rules.ts";
 const maxLength = 1_000;
 
 describe("PDF text extraction", () => {
-  it("extracts Latin and Cyrillic text, within the limits on length, time and memory", async () => {
+  it("extracts Latin and Cyrillic text, up to the maximum length", async () => {
     const pdf = await drawPdf({ title: "Rules", language: "uk" }, (sheet) => {
       sheet.addPage().font("regular").text("Größe des Kellers").text("Тиша з десятої");
     });
@@ -18,8 +18,18 @@ describe("PDF text extraction", () => {
       "Größe des Kellers\nТиша з десятої",
     );
     expect(await extractPdfText(pdf, { maxLength: 5 })).toBe("Größe");
-    expect(await extractPdfText(pdf, { maxLength, maxMs: 1 })).toBe("");
-    expect(await extractPdfText(pdf, { maxLength, maxBytes: 1 })).toBe("");
+  });
+
+  it("stops reading at the limit on time or memory", async () => {
+    // Timers check these limits, so a short file could be read to its end before the first check.
+    const pdf = await drawPdf({ title: "Rules", language: "en" }, (sheet) => {
+      for (let page = 0; page < 1_000; page++) sheet.addPage();
+      sheet.font("regular").text("The end");
+    });
+    const read = (limits) => extractPdfText(pdf, { maxLength, ...limits });
+    expect(await read({})).toBe("The end");
+    expect(await read({ maxMs: 1 })).toBe("");
+    expect(await read({ maxBytes: 1 })).toBe("");
   });
 
   it("returns an empty text for a broken file", async () => {
