@@ -22,7 +22,6 @@ import { rejectPromises } from "../../util/values/promises.ts";
 import { normalizeWrite } from "../filters.ts";
 import type { CallbackRun } from "../run.ts";
 import type { TransactionAttempt } from "../transaction-attempt.ts";
-import { showId } from "./instance-ids.ts";
 import { snapshot } from "./snapshot.ts";
 import type { Write, WriteCall } from "./write.ts";
 
@@ -98,17 +97,23 @@ export class Later<T extends Document> {
   #insert(document: Document, call: WriteCall, index: number): void {
     if (!this.#run) throw new TransactionEndedError();
     const { attempt } = this.#run;
-    const { client } = attempt;
+    if (attempt.isStrict)
+      warnOfMissingId(attempt, document, this.#collection.collectionName);
     // A plain object gets no id, because a loop may reuse it. An instance of a class gets its id when it is sent, so
     // that copies of it get their own.
-    const isPlain = isPlainObject(document);
     const needsId =
-      !isPlain && document._id == null && !call.options?.forceServerObjectId;
-    if (isPlain && attempt.isStrict)
-      warnOfMissingId(attempt, document, this.#collection.collectionName);
+      !isPlainObject(document) &&
+      document._id == null &&
+      !call.options?.forceServerObjectId;
+    const original = { name: "insertOne" as const, document };
+    if (needsId && document.toBSON) {
+      // Its `toBSON` may use that id, so this instance can't be copied now.
+      rejectPromises(original, `insertOne on ${this.#collection.collectionName}`);
+      this.#run.add(this.#collection, { ...original, call, index });
+      return;
+    }
+    const write = this.#copy(original);
     const instance = needsId ? document : undefined;
-    const copy = () => this.#copy({ name: "insertOne" as const, document });
-    const write = instance?.toBSON ? showId(client, instance, copy) : copy();
     // The property tells later reads which document this write inserts. BSON ignores it.
     if (isMap(write.document))
       Object.assign(write.document, { _id: write.document.get("_id") });

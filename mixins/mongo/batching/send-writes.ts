@@ -14,7 +14,6 @@ import {
 } from "mongodb";
 import { CHUNK_SIZE } from "../../util/time/chunks.ts";
 import { recordNamespaces } from "../sharding.ts";
-import { assignId } from "./instance-ids.ts";
 import {
   type TargetedWrite,
   throwWriteError,
@@ -68,8 +67,10 @@ export async function sendWrites(
   for (const { writes, bytes } of splitIntoCommands(writeGroups, mayMix)) {
     for (const { write } of writes)
       if (write.name === "insertOne" && write.instance) {
-        const id = assignId(client, write.instance);
-        write.document._id ??= id;
+        // Unlike an assignment, `Reflect.set` does not throw for a frozen instance.
+        if (write.instance._id == null)
+          Reflect.set(write.instance, "_id", client.options.pkFactory.createPk());
+        write.document._id ??= write.instance._id;
       }
     await (bytes > MAX_COMMAND_BYTES
       ? sendThroughDriver(session, writes).catch((error: unknown) =>

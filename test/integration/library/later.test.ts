@@ -1,6 +1,6 @@
 /** Tests the places where `later` can't do what `await` does, and the warnings that say so. */
 import { afterEach, beforeEach, expect, it, jest } from "@jest/globals";
-import { Collection } from "mongodb";
+import { Collection, ObjectId } from "mongodb";
 import { outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
 import { testServers } from "#harness/servers";
@@ -91,7 +91,7 @@ it.each([
     await transaction(async (tx) => {
       rows(tx).later.insertOne(order);
       for (const to of ["cook", "driver"]) rows(tx).later.insertOne({ ...order, to });
-      rows(tx).later.insertOne(Object.freeze(new Class()));
+      rows(tx).later.insertOne(Object.freeze(new (class Receipt {})()));
     });
     expect(await stored()).toMatchObject([
       { _id: order._id },
@@ -122,6 +122,36 @@ it("an instance of a class has one id, also in two collections and in its toBSON
     { ...first },
     { ...second },
   ]);
+});
+
+it("an instance whose toBSON needs a new id is stored as the driver stores it", async () => {
+  class Order {
+    #id;
+    get _id() {
+      return this.#id;
+    }
+    set _id(id) {
+      this.#id = new ObjectId(id);
+    }
+    toBSON() {
+      return { _id: this.#id };
+    }
+  }
+  const [alone, archived] = [new Order(), new Order()];
+  const line = new (class Line {
+    toBSON = () => ({ sku: "A" });
+  })();
+  await transaction(async (tx) => {
+    rows(tx).later.insertMany([alone, archived, line, line]);
+    await tx.collection("charges").insertOne(archived);
+  });
+  expect(await stored()).toMatchObject([
+    alone.toBSON(),
+    archived.toBSON(),
+    { sku: "A" },
+    { sku: "A" },
+  ]);
+  expect(await db.collection("charges").find().toArray()).toEqual([archived.toBSON()]);
 });
 
 it("with strict, inserting an instance of a class does not warn", async () => {
