@@ -88,6 +88,7 @@ jobs:
           - npm run test:release -- 1.6.0
           - npm run test:release -- 1.7.0
           - npm run test:release -- 1.8.0
+          - npm run test:release -- 1.9.0
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     container: *container
