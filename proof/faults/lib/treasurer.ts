@@ -6,6 +6,7 @@
 import type { Db } from "mongodb";
 import { CARD } from "#harness/paying";
 import type { ApiResponse, Body, Rest } from "#harness/product";
+import { plausibleYears } from "../../../services/billing/basics/plausible-days.ts";
 import { invoices } from "../../../services/billing/invoices/repository.ts";
 import { bank, cash } from "../../../services/billing/ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
@@ -14,10 +15,15 @@ import { SimulatedUser } from "./simulated-user.ts";
 
 const FEE_CENTS = 10_000;
 const PAYERS = ["Cora Cash", "Tom Transfer"];
+const [EARLIEST_YEAR, LAST_YEAR] = plausibleYears(new Date());
+/** The year of the first fee. Billing still accepts it if a new year begins during the run. */
+const FIRST_YEAR = EARLIEST_YEAR + 1;
+/** The number of months that billing accepts. The treasurer stops when a long run has used them all. */
+const MAX_MONTHS = (LAST_YEAR - FIRST_YEAR + 1) * 12;
 /**
  * The payments for month n are dated n days after this day. That puts them in the past, so their period can be closed.
  */
-const FIRST_DAY = Date.UTC(2000, 0, 1);
+const FIRST_DAY = Date.UTC(FIRST_YEAR, 0, 1);
 const DAY_MS = 86_400_000;
 
 type MoneyAccount = "bank" | "cash";
@@ -51,7 +57,7 @@ export async function createFeePlan({
     basis: "unit",
     amount: FEE_CENTS,
     interval: "month",
-    from: "2020-01-01",
+    from: `${FIRST_YEAR}-01-01`,
   };
   return (await rest.ok(201, rest.post(`${buildingPath}/charge-plans`, plan))).body.id;
 }
@@ -73,7 +79,9 @@ export class Treasurer extends SimulatedUser {
     this.#fixture = fixture;
     this.#planId = planId;
     this.#buildingPath = `/buildings/${fixture.house.buildingId}`;
-    this.repeatAction(() => this.#processMonth(this.#monthCount++));
+    this.repeatAction(async () => {
+      if (this.#monthCount < MAX_MONTHS) await this.#processMonth(this.#monthCount++);
+    });
   }
 
   get summary(): string {
@@ -116,7 +124,7 @@ export class Treasurer extends SimulatedUser {
   async #processMonth(n: number): Promise<void> {
     const day = new Date(FIRST_DAY + n * DAY_MS).toISOString().slice(0, 10);
     const feeInvoices = await this.#chargeFees(
-      new Date(Date.UTC(2020, n)).toISOString().slice(0, 7),
+      new Date(Date.UTC(FIRST_YEAR, n)).toISOString().slice(0, 7),
     );
     const [cashInvoice, transferInvoice] = PAYERS.map((name) =>
       feeInvoices.find(({ buyer }) => buyer.name === name),
