@@ -34,7 +34,7 @@ const MEASURED_AS = new Map([
   ["1.6.0", ["6315fa60", "ce1e47bf"]],
   ["1.7.0", ["7dc272ba"]],
   ["1.8.0", ["837b44c4", "54b2d628"]],
-  ["1.9.0", ["29c9deb4"]],
+  ["1.9.0", ["29c9deb4", "a9bcc2da"]],
 ]);
 
 /** The minimum length of an abbreviated Git commit hash. */
