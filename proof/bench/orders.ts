@@ -82,7 +82,7 @@ export const orders: Bench = {
     },
   ],
   limit:
-    "With `later`, the library commits simultaneous orders together, whereas the hand-written shops need one transaction for each order. With awaited inserts, both send the same commands, and the library is slower because it does more for each order: it builds an envelope, keeps published events, and has seven indexes on its outbox instead of one. No single function stands out, and the change stream is not the cause. With `restoreInput`, that shop's node needs 1.16 times the processor time that it needs without (the median of seven rounds on a busy machine; rounds: 0.78 to 1.41).",
+    "With `later`, the library commits simultaneous orders together, whereas the hand-written shops need one transaction for each order. With awaited inserts, both send the same commands, and the library is slower because it does more for each order: it builds an envelope, keeps published events, and has seven indexes on its outbox instead of one. No single function stands out, and the change stream is not the cause. The row with `restoreInput: false` shows how much the shop saves without that option.",
   warmUp: false,
   open: (options) =>
     openShops(
