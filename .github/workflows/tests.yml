@@ -80,15 +80,6 @@ jobs:
           - npm run test:all -- --shard=4/6
           - npm run test:all -- --shard=5/6
           - npm run test:all -- --shard=6/6
-          - npm run test:release -- 1.1.0
-          - npm run test:release -- 1.2.0
-          - npm run test:release -- 1.3.0
-          - npm run test:release -- 1.4.0
-          - npm run test:release -- 1.5.0
-          - npm run test:release -- 1.6.0
-          - npm run test:release -- 1.7.0
-          - npm run test:release -- 1.8.0
-          - npm run test:release -- 1.9.0
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     container: *container

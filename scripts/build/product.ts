@@ -28,9 +28,6 @@ const EXCLUDED_FILES = [
   "**/{node_modules,dist}",
   "**/*.{d,test}.ts",
   "**/tsconfig*.json",
-  // These folders only keep the import paths of earlier releases working for custom services in a checkout, so the
-  // package doesn't need them.
-  "mixins/{kit,domain}",
   "scripts/build-portal.ts",
 ];
 

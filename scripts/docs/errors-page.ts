@@ -28,15 +28,11 @@ const INTERNAL_ERROR: DeclaredError = {
 const isDeclared = (value: unknown): value is DeclaredError =>
   typeof value === "function" && "code" in value;
 
-/**
- * Imports every file named errors.ts in `mixins/` and `services/`, and returns the errors that they export. The file in
- * `mixins/kit` is skipped, because it only re-exports errors.
- */
+/** Imports every file named errors.ts in `mixins/` and `services/`, and returns the errors that they export. */
 export async function loadDeclaredErrors(): Promise<DeclaredError[]> {
   const files = ["mixins", "services"].flatMap((folder) =>
     readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
       .filter((name) => basename(name) === "errors.ts")
-      .filter((name) => !name.startsWith("kit/"))
       .map((name) => join(ROOT, folder, name)),
   );
   // An error is listed only once, even if a second file re-exports it.

@@ -25,6 +25,7 @@ import {
   type ReleasedEvent,
   toReleasedEvents,
 } from "../released/compatibility.ts";
+import { omitIntendedBreaks } from "../released/intended-breaks.ts";
 import { renderApiPage } from "./api-page.ts";
 import { renderDomainPages } from "./domain-page.ts";
 import { renderEnvExample } from "./env-example.ts";
@@ -80,10 +81,13 @@ async function freezeInterfaces(release: string): Promise<void> {
   const { buildRecipeDomain } = await import("../released/recipe-domain.ts");
   const { loadCurrentSurface } = await import("../released/current-surface.ts");
   const { readLibrary } = await import("../released/library.ts");
-  await freeze(release, await loadCurrentSurface(), async () => ({
+  const { findLastReleaseBreaks } = await import("../released/last-release-breaks.ts");
+  const snapshot = {
+    surface: await loadCurrentSurface(),
     domain: buildRecipeDomain(),
     library: await readLibrary(),
-  }));
+  };
+  freeze(release, snapshot, omitIntendedBreaks(await findLastReleaseBreaks()));
   console.log(`Written: test/released/programs/${release}`);
 }
 

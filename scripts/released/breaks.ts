@@ -1,31 +1,23 @@
 /**
- * Finds the changes to public interfaces that would break an application written for an earlier release. Additions
+ * Finds the changes to public interfaces that would break an application written for the last release. Additions
  * don't count as breaking changes.
  */
 import { compareEventSchemas, type Difference, formatValue } from "./compatibility.ts";
-import { HARMLESS } from "./harmless.ts";
 import { findSchemaBreaks } from "./schema-breaks.ts";
 import type { Surface, SurfaceEntry } from "./surface.ts";
 
 /**
- * Compares the public interfaces of a release with the current ones. Changes that are listed in `harmless` are left
- * out.
+ * Compares the public interfaces of a release with the current ones.
  * @returns one line for each breaking change, such as "route GET /api/v1/tickets: it was removed"
  */
-export const findSurfaceBreaks = (
-  released: Surface,
-  current: Surface,
-  harmless = HARMLESS,
-): string[] =>
-  Object.entries(released)
-    .flatMap(([name, releasedEntry]) => {
-      const currentEntry = current[name];
-      const reasons = currentEntry
-        ? findEntryBreaks(releasedEntry, currentEntry)
-        : ["it was removed"];
-      return reasons.map((reason) => `${name}: ${reason}`);
-    })
-    .filter((line) => !Object.hasOwn(harmless, line));
+export const findSurfaceBreaks = (released: Surface, current: Surface): string[] =>
+  Object.entries(released).flatMap(([name, releasedEntry]) => {
+    const currentEntry = current[name];
+    const reasons = currentEntry
+      ? findEntryBreaks(releasedEntry, currentEntry)
+      : ["it was removed"];
+    return reasons.map((reason) => `${name}: ${reason}`);
+  });
 
 function findEntryBreaks(released: SurfaceEntry, current: SurfaceEntry): string[] {
   const formatDifferences = (part: string, differences: Difference[] = []): string[] =>

@@ -1,4 +1,4 @@
-/** Describes all public interfaces of the current code, for the comparison with earlier releases. */
+/** Describes all public interfaces of the current code, for the comparison with the last release. */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Registry } from "prom-client";
@@ -25,7 +25,7 @@ import type { Surface } from "./surface.ts";
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 
 export const sources: Sources = new Map(
-  globSync("{cli,scripts,proof,services}/**/*.ts", { cwd: ROOT }).map((file) => [
+  globSync("{cli,scripts,services}/**/*.ts", { cwd: ROOT }).map((file) => [
     file,
     read(file),
   ]),

@@ -1,5 +1,5 @@
 /**
- * Describes the library's run-time interface, for the comparison with earlier releases: the exports of each entry
+ * Describes the library's run-time interface, for the comparison with the last release: the exports of each entry
  * point, the supported versions of Node and of the peer dependencies, and the options.
  */
 import { readFileSync } from "node:fs";

@@ -14,7 +14,6 @@ import { dirname, join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { toEntryFile } from "../build/library-entries.ts";
 import { findSurfaceBreaks } from "./breaks.ts";
-import { HARMLESS } from "./harmless.ts";
 import { loadLibrarySurface, readEntries, toSpecifier } from "./library-surface.ts";
 import { findExample, joinExamples, readManual } from "./readme-programs.ts";
 import type { Files, Surface } from "./surface.ts";
@@ -26,7 +25,7 @@ export interface FrozenLibrary {
   /** The text of each `.d.ts` file, by the path of its source file. */
   declarations: Files;
   /**
-   * Example programs that must keep working with later releases, by file name. They come from the library's manual and
+   * Example programs that must keep working with the next release, by file name. They come from the library's manual and
    * from examples/shop.
    */
   programs: Files;
@@ -82,45 +81,26 @@ export async function readLibrary(folder = LIBRARY_DIR): Promise<FrozenLibrary> 
 }
 
 /**
- * Compares the current library with the snapshots of earlier releases.
+ * Compares the current library with the snapshot of a release.
  * @param folder the source folder of the current library
- * @returns one line for each breaking change, beginning with the release that it breaks
+ * @returns one line for each breaking change
  */
-export async function findLibraryBreaks(
-  releases: readonly [string, FrozenLibrary][],
+export const findLibraryBreaks = async (
+  released: FrozenLibrary,
   folder = LIBRARY_DIR,
-): Promise<string[]> {
-  if (releases.length === 0) return [];
-  const currentSurface = await loadLibrarySurface(folder);
-  return [
-    ...releases.flatMap(([release, { surface }]) =>
-      findSurfaceBreaks(surface, currentSurface).map((line) => `${release} ${line}`),
-    ),
-    ...findTypeBreaks(releases, folder),
-  ];
-}
+): Promise<string[]> => [
+  ...findSurfaceBreaks(released.surface, await loadLibrarySurface(folder)),
+  ...findTypeBreaks(released, folder),
+];
 
-/**
- * Finds breaking changes in the library's types, by compiling checks that are generated from each release's
- * declarations. All releases are checked in one run of the compiler, because most of its time goes to compiling the
- * current library.
- */
+/** Finds breaking changes in the library's types, by compiling checks that are generated from a release's declarations. */
 function findTypeBreaks(
-  releases: readonly [string, FrozenLibrary][],
+  { declarations, entries }: FrozenLibrary,
   folder: string,
 ): string[] {
-  const checks: Files = Object.fromEntries(
-    releases.flatMap(([release, { declarations, entries }]) =>
-      Object.entries(toTypeChecks(declarations, entries)).map(([file, text]) => [
-        join(release, file),
-        text,
-      ]),
-    ),
-  );
+  const checks = toTypeChecks(declarations, entries);
   const paths = Object.fromEntries(
-    releases
-      .flatMap(([, { entries }]) => entries)
-      .map((entry) => [toSpecifier(entry), [join(folder, toEntryFile(entry))]]),
+    entries.map((entry) => [toSpecifier(entry), [join(folder, toEntryFile(entry))]]),
   );
   const config = {
     extends: join(ROOT, "tsconfig.json"),
@@ -133,7 +113,7 @@ function findTypeBreaks(
   // Error TS2842 (an unused renaming in a destructured parameter) is ignored, because the compiler itself writes such
   // parameters into declaration files.
   const errors = compile(scratch.path).filter((error) => !error.includes("TS2842"));
-  const breaks = errors.flatMap((error) => {
+  const breaks = errors.map((error) => {
     const [, file = "", line] = /^([^(]+)\((\d+),/.exec(error) ?? [];
     const name = checks[file]?.split("\n")[Number(line) - 1]?.split(CHECK_LABEL)[1];
     // Only the last line of the error message is reported, because it names the innermost cause.
@@ -141,11 +121,7 @@ function findTypeBreaks(
       .split(/\n|error TS\d+:/)
       .at(-1)
       ?.trim();
-    if (!name) return error;
-    const description = `type ${name}: ${cause}`;
-    return Object.hasOwn(HARMLESS, description)
-      ? []
-      : `${file.split("/")[0]} ${description}`;
+    return name ? `type ${name}: ${cause}` : error;
   });
   return [...new Set(breaks)];
 }

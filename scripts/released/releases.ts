@@ -1,74 +1,80 @@
 /**
- * Reads and writes the snapshots of each release's public interfaces. Each release has a folder that is written once
- * and never changed, so it is called "frozen".
+ * Reads and writes the snapshot of the last release's public interfaces. The snapshot is written once and never
+ * changed, so it is called "frozen".
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { StartError } from "../../cli/terminal/say.ts";
-import { findSurfaceBreaks } from "./breaks.ts";
-import { type FrozenLibrary, findLibraryBreaks } from "./library.ts";
+import type { FrozenLibrary } from "./library.ts";
 import { packSurface, unpackSurface } from "./packing.ts";
 import type { Files, Surface } from "./surface.ts";
 
 const FROZEN_DIR = join(ROOT, "test/released/programs");
+const SURFACE_FILE = "surface.json.gz";
+const DOMAIN_FILE = "domain.json";
+const LIBRARY_FILE = "library.json.gz";
+
+interface Snapshot {
+  surface: Surface;
+  /** The files of a domain that was built with the release's recipes. */
+  domain: Files;
+  library: FrozenLibrary;
+}
 
 const readCompressed = (file: string): string =>
   gunzipSync(readFileSync(file)).toString();
 
-export const listReleases = (folder = FROZEN_DIR): string[] =>
-  existsSync(folder)
-    ? readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
-        entry.isDirectory() ? entry.name : [],
-      )
-    : [];
+/** Returns the version whose interfaces are frozen. The folders of earlier releases hold only stored data. */
+export function findLastRelease(folder = FROZEN_DIR): string {
+  const [file] = globSync(`*/${SURFACE_FILE}`, { cwd: folder });
+  if (!file) throw new Error(`${folder} has no frozen release.`);
+  return dirname(file);
+}
 
-export const readFrozenSurface = (release: string, folder = FROZEN_DIR): Surface =>
-  unpackSurface(readCompressed(join(folder, release, "surface.json.gz")));
+const locate = (file: string, folder: string): string =>
+  join(folder, findLastRelease(folder), file);
 
-export const readFrozenDomain = (release: string, folder = FROZEN_DIR): Files =>
-  JSON.parse(readFileSync(join(folder, release, "domain.json"), "utf8"));
+export const readFrozenSurface = (folder = FROZEN_DIR): Surface =>
+  unpackSurface(readCompressed(locate(SURFACE_FILE, folder)));
 
-/** Returns the snapshot of the library for each release that has one. Releases before 1.0.0 had no library. */
-export const readFrozenLibraries = (folder = FROZEN_DIR): [string, FrozenLibrary][] =>
-  listReleases(folder).flatMap((release) => {
-    const file = join(folder, release, "library.json.gz");
-    return existsSync(file) ? [[release, JSON.parse(readCompressed(file))]] : [];
-  });
+export const readFrozenDomain = (folder = FROZEN_DIR): Files =>
+  JSON.parse(readFileSync(locate(DOMAIN_FILE, folder), "utf8"));
+
+export const readFrozenLibrary = (folder = FROZEN_DIR): FrozenLibrary =>
+  JSON.parse(readCompressed(locate(LIBRARY_FILE, folder)));
 
 /**
- * Writes the snapshot of a new release's public interfaces, after checking them against all earlier releases.
- * @throws StartError if the release's name is invalid or taken, or if the code is incompatible with an earlier release
+ * Replaces the last release's snapshot with that of a new release.
+ * @param unintendedBreaks the differences from the last release that have no upgrade step
+ * @throws StartError if the release's name is invalid or taken, or if there is an unintended break
  */
-export async function freeze(
+export function freeze(
   release: string,
-  surface: Surface,
-  makeParts: () => Promise<{ domain: Files; library?: FrozenLibrary }>,
+  { surface, domain, library }: Snapshot,
+  unintendedBreaks: readonly string[],
   folder = FROZEN_DIR,
-): Promise<void> {
-  const earlierReleases = listReleases(folder);
-  if (!/^\w[\w.-]*$/.test(release) || earlierReleases.includes(release))
+): void {
+  if (!/^\w[\w.-]*$/.test(release) || release === findLastRelease(folder))
     throw new StartError(
       `"${release}" is no name for a new release`,
-      "give a version or a commit that is not frozen yet",
+      "give a version that is not frozen yet",
     );
-  const breaks = earlierReleases.flatMap((earlierRelease) =>
-    findSurfaceBreaks(readFrozenSurface(earlierRelease, folder), surface).map(
-      (line) => `${earlierRelease} ${line}`,
-    ),
-  );
-  breaks.push(...(await findLibraryBreaks(readFrozenLibraries(folder))));
-  if (breaks.length > 0)
+  if (unintendedBreaks.length > 0)
     throw new StartError(
-      `${breaks.join("\n")}\nNothing was written`,
-      "keep the old form beside the new one",
+      `${unintendedBreaks.join("\n")}\nNothing was written`,
+      "undo these changes, or add them to scripts/released/intended-breaks.ts",
     );
-  const { domain, library } = await makeParts();
-  const write = (name: string, content: string | Buffer): void =>
-    writeFileSync(join(folder, release, name), content);
+  const lastReleaseDir = join(folder, findLastRelease(folder));
+  const files = {
+    [SURFACE_FILE]: gzipSync(packSurface(surface)),
+    [DOMAIN_FILE]: `${JSON.stringify(domain, null, 1)}\n`,
+    [LIBRARY_FILE]: gzipSync(JSON.stringify(library, null, 1)),
+  };
   mkdirSync(join(folder, release), { recursive: true });
-  write("surface.json.gz", gzipSync(packSurface(surface)));
-  write("domain.json", `${JSON.stringify(domain, null, 1)}\n`);
-  if (library) write("library.json.gz", gzipSync(JSON.stringify(library, null, 1)));
+  for (const [name, content] of Object.entries(files)) {
+    writeFileSync(join(folder, release, name), content);
+    rmSync(join(lastReleaseDir, name), { force: true });
+  }
 }

@@ -27,16 +27,19 @@ function readWithImports(sources: Sources, file: string): string[] {
 const OPTION_PATTERN =
   /([\w-]+)"?: \{\s*type: "(?:string|boolean)"|argv\.includes\("--([\w-]+)"\)/g;
 
+/** Describes the commands that run or extend the product. Contributors' commands, such as `bench`, may change freely. */
 export function buildNpmSurface(
   scripts: Record<string, string>,
   sources: Sources,
 ): Surface {
-  const entries = Object.entries(scripts).map(([name, line]) => {
-    const options = readWithImports(sources, /\S+\.ts\b/.exec(line)?.[0] ?? "")
+  const entries = Object.entries(scripts).flatMap(([name, line]) => {
+    const file = /(?:cli\/commands|scripts\/new-domain)\/\S+\.ts/.exec(line)?.[0];
+    if (!file) return [];
+    const options = readWithImports(sources, file)
       .filter((text) => /parseArgs\(|process\.argv/.test(text))
       .flatMap((text) => [...text.matchAll(OPTION_PATTERN)])
       .map(([, parsed, flag]) => `--${parsed ?? flag}`);
-    return [`npm ${name}`, { has: { options: [...new Set(options)] } }];
+    return [[`npm ${name}`, { has: { options: [...new Set(options)] } }]];
   });
   return Object.fromEntries(entries);
 }

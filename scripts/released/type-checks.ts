@@ -46,13 +46,9 @@ const parseStatements = (text: string): Statement[] =>
  * @param declarations the release's `.d.ts` texts, by the path of their source file, such as `outbox/row.ts`
  */
 export function toTypeChecks(declarations: Files, entries: readonly string[]): Files {
-  // Returns the source file of an entry point. In release 1.0.0, that file is the `index.ts` in the entry point's own
-  // folder.
-  const locate = (entry: string): string =>
-    toEntryFile(entry) in declarations ? toEntryFile(entry) : join(entry, "index.ts");
   const listExports = (
     entry: string,
-    currentFile = locate(entry),
+    currentFile = toEntryFile(entry),
   ): (Export & { file: string })[] =>
     parseStatements(declarations[currentFile] ?? "").flatMap((statement) => {
       if (statement.type === "ExportAllDeclaration")

@@ -16,16 +16,10 @@ const loadImports = (...folders: string[]): Import[] =>
     .flatMap(listSources)
     .flatMap((file) => parseImports(file, readFileSync(join(ROOT, file), "utf8")));
 
-/** Matches the re-exports for domains written for earlier releases. These files are not part of the library. */
-const isOldPath = (file: string): boolean =>
-  /^mixins\/(kit\/|domain\/|outbox\/transaction\.ts)/.test(file);
-const isLibrary = (file: string): boolean =>
-  file.startsWith("mixins/") && !isOldPath(file);
+const isLibrary = (file: string): boolean => file.startsWith("mixins/");
 const isShared = (file: string): boolean => file.startsWith("services/shared/");
 
-const imports = loadImports("services", "mixins", "repl").filter(
-  ({ from }) => !isOldPath(from),
-);
+const imports = loadImports("services", "mixins", "repl");
 
 /**
  * Returns a file's domain, such as `tickets` for `services/tickets/actions/create.ts`, or undefined for a file outside

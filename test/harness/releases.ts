@@ -1,55 +1,45 @@
-/** The last commit of each release whose tests and library can be run together with the current code. */
-export const COMMITS = new Map([
-  ["1.1.0", "f67b73e2"],
-  ["1.2.0", "4b202e73"],
-  ["1.3.0", "c0c2a902"],
-  ["1.4.0", "79d39ae5"],
-  ["1.5.0", "0749da82"],
-  ["1.6.0", "5e8e05a7"],
-  ["1.7.0", "d33f81ed"],
-  ["1.8.0", "947606b8"],
-  ["1.9.0", "2508079a"],
-]);
+/** Gives access to the last release, which tests run together with the current code. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { ROOT } from "./root.ts";
+
+export const LAST_RELEASE = {
+  version: "1.9.0",
+  commit: "4002f341",
+  /**
+   * The commits whose benchmarks and fault runs count as the release's results. They are release candidates, or differ
+   * from the release only in tests and documentation.
+   */
+  measuredCommits: ["2508079a", "29c9deb4", "a9bcc2da"],
+};
+
+const GIT_OPTIONS = { cwd: ROOT, maxBuffer: 2 ** 30 };
+
+/** Returns false in a copy of the repository without its history, such as a shallow clone. */
+export const hasLastRelease = (): boolean =>
+  spawnSync("git", ["cat-file", "-e", LAST_RELEASE.commit], GIT_OPTIONS).status === 0;
 
 /**
- * Further commits whose benchmark results count as the results of a release. They are release candidates, or differ
- * from the release only in tests and documentation.
+ * Extracts files of the last release from the Git history into an existing folder. They use this checkout's packages.
+ * @param paths the files and folders to extract, such as `mixins`
  */
-const MEASURED_AS = new Map([
-  ["1.2.0", ["0f7cf8b0"]],
-  ["1.4.0", ["55085f29"]],
-  [
-    "1.5.0",
-    [
-      "444eafbf",
-      "5836b21f",
-      "2b946c18",
-      "2eaa5db9",
-      "86746884",
-      "c8de69e2",
-      "5676f46d",
-      "2dd18a88",
-    ],
-  ],
-  ["1.6.0", ["6315fa60", "ce1e47bf"]],
-  ["1.7.0", ["7dc272ba"]],
-  ["1.8.0", ["837b44c4", "54b2d628"]],
-  ["1.9.0", ["29c9deb4", "a9bcc2da"]],
-]);
+export function extractLastRelease(folder: string, paths: readonly string[]): void {
+  execFileSync("tar", ["-x", "-C", folder], {
+    input: execFileSync("git", ["archive", LAST_RELEASE.commit, ...paths], GIT_OPTIONS),
+  });
+  symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
+}
 
 /** The minimum length of an abbreviated Git commit hash. */
 const MIN_HASH_LENGTH = 7;
 
-/**
- * Returns the version of the release that the commit belongs to, such as "1.4.0". Returns the commit itself if it
- * belongs to none.
- */
+/** Returns the last release's version if the commit belongs to that release, and otherwise the commit itself. */
 export function findReleaseName(commit: string): string {
   const matchesCommit = (knownCommit: string): boolean =>
     commit.length >= MIN_HASH_LENGTH &&
     (knownCommit.startsWith(commit) || commit.startsWith(knownCommit));
-  const release = [...COMMITS].find(([version, lastCommit]) =>
-    [lastCommit, ...(MEASURED_AS.get(version) ?? [])].some(matchesCommit),
-  );
-  return release?.[0] ?? commit;
+  return [LAST_RELEASE.commit, ...LAST_RELEASE.measuredCommits].some(matchesCommit)
+    ? LAST_RELEASE.version
+    : commit;
 }

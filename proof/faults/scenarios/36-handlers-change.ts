@@ -1,34 +1,27 @@
 /**
- * A new release adds one handler and removes another, while a node with version 1.0.0 of the library is still running.
+ * A new release adds one handler and removes another, while a node with the last release's library is still running.
  */
-import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdirSync, symlinkSync } from "node:fs";
+import { copyFileSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { INBOX } from "#backbone/operations";
+import { extractLastRelease } from "#harness/releases";
 import { ROOT } from "#harness/root";
 import { waitFor } from "#harness/waits";
 import { scenario } from "../lib/scenario.ts";
 import { ECHO_EVENT, PROBE_EVENT } from "../probe/contracts.ts";
 
-const COMMIT_OF_1_0_0 = "e911c198";
 const CONSUMER_PROGRAM = join(ROOT, "proof/faults/probe/courier.ts");
 const EVENT_COUNT = 200;
 
 /**
- * Extracts version 1.0.0 of the library from the Git history into `folder`, and copies the test consumer's program
+ * Extracts the last release's library from the Git history into `folder`, and copies the test consumer's program
  * there.
  * @returns the path of the copied program
  */
 function checkOutLibrary(folder: string): string {
   mkdirSync(folder);
-  const [archive, program] = [join(folder, "code.tar"), join(folder, "courier.ts")];
-  execFileSync(
-    "git",
-    ["archive", "--output", archive, COMMIT_OF_1_0_0, "mixins", "package.json"],
-    { cwd: ROOT },
-  );
-  execFileSync("tar", ["-xf", archive], { cwd: folder });
-  symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
+  const program = join(folder, "courier.ts");
+  extractLastRelease(folder, ["mixins", "package.json"]);
   copyFileSync(CONSUMER_PROGRAM, program);
   return program;
 }
@@ -37,8 +30,8 @@ export default scenario({
   row: 36,
   name: "handlers-change",
   fault:
-    "A new release adds one handler and removes another, while a node of 1.0.0 is still running.",
-  alone: "the node of 1.0.0 runs only the library",
+    "A new release adds one handler and removes another, while a node of the last release is still running.",
+  alone: "the node of the last release runs only the library",
   deadlineMs: 180_000,
   async run(lab) {
     const db = lab.database("courier");
@@ -52,7 +45,7 @@ export default scenario({
       lab.start(name, { services: [], program, env: { HANDLES: eventTypes } });
 
     await lab.start("probes", { services: ["probe", "alpha", "beta"] });
-    const oldProgram = checkOutLibrary(join(lab.servers.dataDir, `${lab.prefix}-1.0.0`));
+    const oldProgram = checkOutLibrary(join(lab.servers.dataDir, `${lab.prefix}-old`));
     const oldNode = await start("old", oldProgram, ECHO_EVENT);
     await start("new", CONSUMER_PROGRAM, PROBE_EVENT);
     await lab.events.writeMany(EVENT_COUNT);
@@ -79,7 +72,7 @@ export default scenario({
       eventType: ECHO_EVENT,
       reason: "no handler",
     });
-    lab.expectWithin("skipped by the node of 1.0.0", skippedCount, "events", {
+    lab.expectWithin("skipped by the node of the last release", skippedCount, "events", {
       atLeast: 1,
     });
     lab.expectWithin(

@@ -1,14 +1,13 @@
-/** Tests batch handlers (`onTogether`), which get several events in one call and one transaction. */
+/** Tests batch handlers (`handleAll`), which get several events in one call and one transaction. */
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import Type from "typebox";
-import { onTogether } from "#backbone";
 import { HOUR_MS, newId } from "#backbone/basics";
 import { OUTBOX } from "#backbone/operations";
 import { createWorld } from "#harness/cluster";
 import { type LooseTx, type ProbePayload, producerContract } from "#harness/probe-domain";
 import { waitFor } from "#harness/waits";
-import { defineContract, type EventName, event } from "#shared/contract";
+import { defineContract, event } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -36,25 +35,23 @@ const contract = defineContract({
 const { broker, channel } = await setUp(async (defer) => {
   const world = await createWorld({ CONSUMER_PREFETCH: 10 });
   defer(() => world.dispose());
-  const handler = onTogether<EventName, string>(
-    async (arrivals) => {
-      const batch = arrivals as unknown as [Arrival, ...Arrival[]];
-      calls.push(batch.map((arrival) => arrival.event.payload.n));
-      if (batch.some((arrival) => failing.has(arrival.event.payload.n)))
-        throw new Error("one of them is bad");
-      const docs = batch.map((arrival) => ({
-        _id: arrival.event.eventId,
-        n: arrival.event.payload.n,
-      }));
-      const fresh = await batch[0].tx
-        .collection<{ _id: string; n: number }>("kept")
-        .insertMissing(docs);
-      const isFresh = new Set(fresh.map(({ _id }) => _id));
-      for (const { event, tx } of batch)
-        if (isFresh.has(event.eventId)) tx.publish("ticket.kept", { n: event.payload.n });
-    },
-    { lingerMs: LINGER_MS },
-  );
+  const handleAll = async (arrivals) => {
+    const batch = arrivals as unknown as [Arrival, ...Arrival[]];
+    calls.push(batch.map((arrival) => arrival.event.payload.n));
+    if (batch.some((arrival) => failing.has(arrival.event.payload.n)))
+      throw new Error("one of them is bad");
+    const docs = batch.map((arrival) => ({
+      _id: arrival.event.eventId,
+      n: arrival.event.payload.n,
+    }));
+    const fresh = await batch[0].tx
+      .collection<{ _id: string; n: number }>("kept")
+      .insertMissing(docs);
+    const isFresh = new Set(fresh.map(({ _id }) => _id));
+    for (const { event, tx } of batch)
+      if (isFresh.has(event.eventId)) tx.publish("ticket.kept", { n: event.payload.n });
+  };
+  const handler = { handleAll, lingerMs: LINGER_MS };
   const broker = await world.startBroker({
     contracts: [producerContract, contract],
     services: [

@@ -2,8 +2,8 @@
  * Installs the library for the example shop in an empty folder. The shop gets its own servers, because it uses the
  * default database and queue names.
  */
-import { cpSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { cpSync, globSync, rmSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import { MongoClient } from "mongodb";
 import { ROOT } from "#harness/root";
 import { startMongod } from "../../../cli/servers/mongod.ts";
@@ -31,6 +31,12 @@ export interface ShopRecording {
 
 export const shopRecordingFile = (release: string): string =>
   join(ROOT, "test/released/programs", release, "shop.json");
+
+/** Returns the releases whose shop has been recorded. */
+export const listShopRecordings = (): string[] =>
+  globSync(shopRecordingFile("*"))
+    .map((file) => basename(dirname(file)))
+    .sort();
 
 /**
  * Builds the library of the checkout `root`, installs it in a new folder, and starts a MongoDB for it. Its peer

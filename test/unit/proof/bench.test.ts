@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { percentile } from "#harness/figures";
+import { LAST_RELEASE } from "#harness/releases";
 import { ROOT } from "#harness/root";
 import type { Bench } from "../../../proof/bench/lib/bench.ts";
 import { BenchRunner } from "../../../proof/bench/lib/bench.ts";
@@ -267,9 +268,14 @@ describe("benchmark report", () => {
   });
 
   it.each([
-    ["0749da82", "79d39ae5", "1.5.0", "1.4.0"],
-    ["abc1234", "79d39ae", "abc1234", "1.4.0"],
-    ["0749da82", "2eaa5db9", "1.5.0", "2eaa5db9"],
+    [LAST_RELEASE.commit, "abc1234", LAST_RELEASE.version, "abc1234"],
+    ["abc1234", LAST_RELEASE.commit.slice(0, 7), "abc1234", LAST_RELEASE.version],
+    [
+      LAST_RELEASE.commit,
+      LAST_RELEASE.measuredCommits[0],
+      LAST_RELEASE.version,
+      LAST_RELEASE.measuredCommits[0],
+    ],
     ["abc1234", "abc1234", "this commit", "abc1234"],
   ])(
     "labels the commits %s and %s as %s and %s",
@@ -289,7 +295,7 @@ describe("benchmark report", () => {
     ));
 
   it("the manual leaves out the figures of another commit, and a chart with a single bar", async () => {
-    const rounds = [{ "this commit": { rate: 1 }, "79d39ae5": { rate: 2 } }];
+    const rounds = [{ "this commit": { rate: 1 }, [LAST_RELEASE.commit]: { rate: 2 } }];
     const goals = ["Rate, relative to the other commit", "Rate"].map((name) => ({
       name,
       value: () => 1,
@@ -297,10 +303,13 @@ describe("benchmark report", () => {
     }));
     const results = [summarizeRounds({ ...createBench([]), goals }, rounds, [])];
     const saved = mergeResults([], { ...(await createReport()), results }, ["B1"]);
-    expect(formatAsMarkdown(saved)).toContain("Rate, relative to 1.4.0");
+    expect(formatAsMarkdown(saved)).toContain(
+      `Rate, relative to ${LAST_RELEASE.version}`,
+    );
     const page = formatAsMarkdown(saved.map(withoutOtherCommit));
     expect(page).toContain("| abc1234 | 1.00 |\n\n- Rate: **1.00**");
-    expect(page).not.toMatch(/1\.4\.0|\.svg/);
+    expect(page).not.toContain(LAST_RELEASE.version);
+    expect(page).not.toContain(".svg");
   });
 
   it("the terminal output shows a missed goal", async () => {

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
+import { LAST_RELEASE } from "#harness/releases";
 import { ROOT } from "#harness/root";
 import { loadScenarios, selectScenarios } from "../../../proof/faults/lib/catalog.ts";
 import { mutants, mutatedFiles } from "../../../proof/faults/lib/mutants.ts";
@@ -141,11 +142,11 @@ describe("saved results of the fault suite", () => {
   it("the page names the release on which the scenarios ran, and not its commit", () => {
     const results = savedReport.results.map((result) => ({
       ...result,
-      commit: "79d39ae5",
+      commit: LAST_RELEASE.commit,
     }));
     const page = renderPage({ ...savedReport, results });
-    expect(page).toContain("passed | 1.4.0 |");
-    expect(page).not.toContain("79d39ae5");
+    expect(page).toContain(`passed | ${LAST_RELEASE.version} |`);
+    expect(page).not.toContain(LAST_RELEASE.commit);
   });
 
   it("a full run of the mutants replaces the saved mutant results, and keeps the other saved results", () => {

@@ -1,33 +1,17 @@
-/** Checks that the library still offers the entry points, exports, types and options of every release. */
+/** Checks that the library exports only what its manual shows, and that the comparison with the last release finds breaks. */
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { ROOT } from "#harness/root";
 import { toEntryFile } from "../../../scripts/build/library-entries.ts";
-import {
-  findLibraryBreaks,
-  readLibrary,
-  writeFiles,
-} from "../../../scripts/released/library.ts";
+import { omitIntendedBreaks } from "../../../scripts/released/intended-breaks.ts";
+import { findLibraryBreaks, writeFiles } from "../../../scripts/released/library.ts";
 import { readEntries } from "../../../scripts/released/library-surface.ts";
-import { readFrozenLibraries } from "../../../scripts/released/releases.ts";
-import { toTypeChecks } from "../../../scripts/released/type-checks.ts";
+import { readFrozenLibrary } from "../../../scripts/released/releases.ts";
 import { makeScratch } from "../../support/compiler.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
-const libraries = readFrozenLibraries();
-
-it("the library has no breaking change against any release", async () => {
-  expect(await findLibraryBreaks(libraries)).toEqual([]);
-});
-
-it("the type checks for the next release include the types re-exported from compat/", async () => {
-  const { declarations, entries } = await readLibrary();
-  expect(toTypeChecks(declarations, entries)["names.check.ts"]).toContain(
-    "checks onTogether",
-  );
-});
 
 it("the compatibility check reports deliberately injected breaking changes, but not additions", async () => {
   const real = join(ROOT, "mixins");
@@ -47,7 +31,7 @@ it("the compatibility check reports deliberately injected breaking changes, but 
   files["entries/db.ts"] = "export {};";
   files["index.ts"] += `
     export type BackboneOptions = Omit<real.BackboneOptions, "clock">;
-    export type OutboxOptions = real.OutboxOptions & { added?: string };
+    export type IdempotencyMeta = real.IdempotencyMeta & { added?: string };
     export function backbone(options: BackboneOptions) {
       if (options.prefetch === 2000) throw new real.SetupError("Too many", "take fewer");
       return real.backbone({ exchange: "events", ...options });
@@ -60,11 +44,8 @@ it("the compatibility check reports deliberately injected breaking changes, but 
     export const added = 1;`;
   writeFiles(modifiedLibrary, files);
 
-  const breaks = await findLibraryBreaks(
-    libraries.filter(([release]) => release === "1.0.0"),
-    modifiedLibrary,
-  );
-  const subjects = breaks.map((line) => /^1\.0\.0 ([^:]+)/.exec(line)?.[1] ?? line);
+  const breaks = await findLibraryBreaks(readFrozenLibrary(), modifiedLibrary);
+  const subjects = omitIntendedBreaks(breaks).map((line) => line.split(":")[0]);
   expect([...new Set(subjects)].sort()).toEqual([
     "defaults of backbone()",
     "entry @residents/backbone/db",
@@ -79,14 +60,11 @@ it("the compatibility check reports deliberately injected breaking changes, but 
   ]);
 });
 
-it("every export is listed in the manual, unless it is a deprecated export of release 1.0.0", () => {
+it("every export is listed in the manual", () => {
   const read = (file) => readFileSync(join(ROOT, "mixins", file), "utf8");
-  const released = new Map(libraries).get("1.0.0").declarations;
   for (const entry of readEntries(join(ROOT, "mixins"))) {
-    const source = read(toEntryFile(entry)).replace(
-      /^export \* from "\.+\/(.*)";/gm,
-      (_, file) => read(file),
-    );
+    const source = read(toEntryFile(entry));
+    expect(source).not.toContain("export *");
     const names = [...source.matchAll(/^export [^{]*\{([^}]*)\} from/gm)]
       .flatMap(([, list]) => list.split(","))
       .filter((exportName) => exportName.trim());
@@ -94,8 +72,6 @@ it("every export is listed in the manual, unless it is a deprecated export of re
       .split("\n")
       .find((line) => line.startsWith(`| \`${join("/", entry)}\` |`));
     for (const exportName of names)
-      expect(
-        exportName.includes("@deprecated") ? released[join(entry, "index.ts")] : row,
-      ).toMatch(new RegExp(`\\b${exportName.trim().split(" ").at(-1)}\\b`));
+      expect(row).toContain(`\`${exportName.trim().split(" ").at(-1)}\``);
   }
 });

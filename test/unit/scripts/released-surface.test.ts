@@ -1,8 +1,5 @@
-/**
- * Checks that applications written for a release keep working. Each kind of breaking change is also injected once, to
- * show that the check finds it.
- */
-import { mkdtempSync, rmSync } from "node:fs";
+/** Injects each kind of breaking change once, to show that the comparison with the last release finds it. */
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
@@ -34,8 +31,8 @@ import {
   buildSettingSurface,
 } from "../../../scripts/released/operations-surface.ts";
 import {
+  findLastRelease,
   freeze,
-  listReleases,
   readFrozenDomain,
   readFrozenSurface,
 } from "../../../scripts/released/releases.ts";
@@ -53,16 +50,6 @@ import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 const currentSurface = await loadCurrentSurface();
 const defer = deferPerTest();
-
-describe("compatibility of the current code", () => {
-  it("the comparison includes the oldest release whose interface was recorded", () => {
-    expect(listReleases()).toContain("304b9017");
-  });
-
-  it.each(listReleases())("has no breaking change against release %s", (release) => {
-    expect(findSurfaceBreaks(readFrozenSurface(release), currentSurface)).toEqual([]);
-  });
-});
 
 /**
  * Returns a function that lists the breaking changes between `part` of the product and a changed copy of it. `read`
@@ -291,8 +278,9 @@ describe("compatibility check for npm commands", () => {
     ).toEqual(["npm restore: --replace is no longer among its options"]);
   });
 
-  it("accepts a new command", async () => {
-    expect(await scriptBreaks({ ...scripts, lint: "biome lint" })).toEqual([]);
+  it("accepts a new command, and the removal of a contributors' command", async () => {
+    expect(await scriptBreaks({ ...scripts, check: scripts.doctor })).toEqual([]);
+    expect(await scriptBreaks(without(scripts, "fuzz"))).toEqual([]);
   });
 });
 
@@ -326,41 +314,38 @@ describe("compatibility check for exported tables", () => {
   });
 });
 
-it("a change on the list of accepted changes is not reported, but other changes are", () => {
-  const harmless = { "npm a: it was removed": "It never worked." };
-  expect(findSurfaceBreaks({ "npm a": {}, "npm b": {} }, {}, harmless)).toEqual([
-    "npm b: it was removed",
-  ]);
-});
-
 describe("recording a release's public interface", () => {
   const domain = { "contract.ts": "export {};\n" };
-  const makeParts = async () => ({ domain });
-  async function freezeFirstRelease(surface: Surface): Promise<string> {
+  const snapshot = { surface: currentSurface, domain, library: {} };
+  function createFolderWithRelease(): string {
     const folder = mkdtempSync(join(tmpdir(), "frozen-"));
     defer(() => rmSync(folder, { recursive: true }));
-    await freeze("1.0", surface, makeParts, folder);
+    mkdirSync(join(folder, "1.0"));
+    for (const name of ["surface.json.gz", "shop.json"])
+      writeFileSync(join(folder, "1.0", name), "");
     return folder;
   }
 
-  it("stores the interface completely, and leaves earlier releases unchanged", async () => {
-    const first = { "npm start": currentSurface["npm start"] ?? {} };
-    const folder = await freezeFirstRelease(first);
-    await freeze("1.1", currentSurface, makeParts, folder);
-    expect(readFrozenSurface("1.0", folder)).toEqual(first);
-    expect(JSON.stringify(readFrozenSurface("1.1", folder))).toBe(
+  it("stores the interface completely, and keeps only the stored data of the release before", () => {
+    const folder = createFolderWithRelease();
+    freeze("1.1", snapshot, [], folder);
+    expect(findLastRelease(folder)).toBe("1.1");
+    expect(JSON.stringify(readFrozenSurface(folder))).toBe(
       JSON.stringify(currentSurface),
     );
-    expect(readFrozenDomain("1.1", folder)).toEqual(domain);
+    expect(readFrozenDomain(folder)).toEqual(domain);
+    expect(readdirSync(join(folder, "1.0"))).toEqual(["shop.json"]);
   });
 
   it.each([
-    ["1.1", "1.0 npm start: it was removed"],
+    ["1.1", "npm start: it was removed"],
     ["1.0", "is no name for a new release"],
     ["--help", "is no name for a new release"],
-  ])("rejects the release %s and writes nothing: %s", async (release, reason) => {
-    const folder = await freezeFirstRelease({ "npm start": {} });
-    await expect(freeze(release, {}, makeParts, folder)).rejects.toThrow(reason);
-    expect(listReleases(folder)).toEqual(["1.0"]);
+  ])("rejects the release %s and writes nothing: %s", (release, reason) => {
+    const folder = createFolderWithRelease();
+    expect(() =>
+      freeze(release, snapshot, ["npm start: it was removed"], folder),
+    ).toThrow(reason);
+    expect(readdirSync(folder)).toEqual(["1.0"]);
   });
 });

@@ -1,41 +1,32 @@
 /**
- * Tests that a node of each earlier release can run next to a current node, as during an upgrade. The test is skipped
+ * Tests that a node of the last release's library can run next to a current node, as during an upgrade. The test is skipped
  * without the git history.
  */
-import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, it } from "@jest/globals";
 import * as today from "#backbone";
 import { checkHealth } from "#backbone/operations";
-import { COMMITS } from "#harness/releases";
-import { ROOT } from "#harness/root";
+import { extractLastRelease, hasLastRelease } from "#harness/releases";
 import { waitFor } from "#harness/waits";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
-const git = { cwd: ROOT, maxBuffer: 2 ** 30 };
-const hasHistory = [...COMMITS.values()].every(
-  (commit) => spawnSync("git", ["cat-file", "-e", commit], git).status === 0,
-);
 
-function loadLibrary(commit) {
+function loadLibrary() {
   const folder = mkdtempSync(join(tmpdir(), "residents-library-"));
   defer(() => rmSync(folder, { recursive: true }));
-  execFileSync("tar", ["-x", "-C", folder], {
-    input: execFileSync("git", ["archive", commit, "mixins"], git),
-  });
-  symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
+  extractLastRelease(folder, ["mixins"]);
   return import(pathToFileURL(join(folder, "mixins/index.ts")).href);
 }
 
-(hasHistory ? it : it.skip).each([...COMMITS])(
-  "release %s shares a queue and jobs with the current one, without a false alarm",
-  async (release, commit) => {
-    const [ground, earlier] = [await libraryGround(defer), await loadLibrary(commit)];
+(hasLastRelease() ? it : it.skip)(
+  "the last release shares a queue and jobs with the current one, without a false alarm",
+  async () => {
+    const [ground, earlier] = [await libraryGround(defer), await loadLibrary()];
     const long = Promise.withResolvers();
     const options = { ...ground.options, prefetch: 1, relayOptions: { leaseMs: 500 } };
     const start = (library, services, relay, cluster = {}) =>
@@ -60,7 +51,7 @@ function loadLibrary(commit) {
     };
     const cluster = { transporter: "Fake", namespace: ground.options.database("bus") };
     const node = await start(today, [shipping(today, "today")], true, cluster);
-    const old = await start(earlier, [shipping(earlier, release)], false, cluster);
+    const old = await start(earlier, [shipping(earlier, "earlier")], false, cluster);
     // This node has no transporter, so the others know of it only through its job leases.
     const worker = await start(earlier, [reports], false);
     defer(() => long.resolve());
@@ -99,13 +90,5 @@ function loadLibrary(commit) {
     );
     const alarms = problems.filter(({ code }) => code !== "jobs_waiting");
     expect(alarms).toMatchObject([{ code: "jobs_unclaimed", subject: "printing" }]);
-
-    const { unableNodes } = await node.call("relay.pause", {
-      service: "shipping",
-      reason: "A test.",
-    });
-    expect(unableNodes).toEqual(
-      release.localeCompare("1.4.0", "en", { numeric: true }) < 0 ? [old.nodeID] : [],
-    );
   },
 );

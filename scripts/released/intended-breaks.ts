@@ -1,0 +1,25 @@
+/**
+ * The changes that break an application of the last release on purpose. Each key is the bold title of the change's row
+ * in the changelog, which has its upgrade step. Each value has the lines that the comparison of interfaces prints for
+ * the change, and is empty if only behaviour has changed.
+ */
+export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
+  // The library
+  // Accounts
+  // Tickets
+  // Residents and codes
+  // Sales and imports of people
+  // Jobs
+  // Invoices and refunds
+  // Rooms and posts
+  // Files and commands
+};
+
+/** Returns the lines of a comparison that belong to no intended break. */
+export function omitIntendedBreaks(
+  lines: readonly string[],
+  intendedBreaks = INTENDED_BREAKS,
+): string[] {
+  const intendedLines = new Set(Object.values(intendedBreaks).flat());
+  return lines.filter((line) => !intendedLines.has(line));
+}
