@@ -53,9 +53,9 @@ export async function register(
     await root.call("GET", `/users?email=${encodeURIComponent(person.email)}`)
   ).items;
   if (existingUser?.emailVerified) return existingUser.id;
-  if (!existingUser) await client.post("/auth/register", { ...person, password });
+  if (!existingUser) await client.post("/auth/register", person);
   const token = await findMailedToken(root, person.email);
-  return (await client.post("/auth/verify-email", { token })).id;
+  return (await client.post("/auth/verify-email", { token, password })).id;
 }
 
 /** Creates an account with the token from the person's invitation e-mail. It is safe to call again. */

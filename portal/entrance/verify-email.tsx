@@ -44,7 +44,7 @@ export default function VerifyEmail(): VNode {
       .then(setState);
   }, []);
 
-  /** The password and the profile are always sent, because a stranger may have registered the address. */
+  /** The profile is always sent, because a stranger may have registered the address. */
   async function verify(token: string, { text, rawText }: FormValues): Promise<string> {
     const account = { displayName: text("displayName"), password: rawText("password") };
     try {

@@ -6,6 +6,9 @@
 export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   // The library
   // Accounts
+  "Only the mail's reader sets a password or confirms an address": [
+    "error EMAIL_NOT_VERIFIED: it was removed",
+  ],
   // Tickets
   // Residents and codes
   // Sales and imports of people

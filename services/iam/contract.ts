@@ -121,7 +121,11 @@ export const iam = defineContract({
       access: "public",
       params: {
         email: Email,
-        password: Type.Optional(Password),
+        password: Type.Optional({
+          ...Password,
+          deprecated: true,
+          description: "Has no effect. Send the password with the mailed token.",
+        }),
         displayName: Type.Optional(
           described(DisplayName, "The default is the part of the address before the @."),
         ),
@@ -140,7 +144,7 @@ export const iam = defineContract({
     }),
     verifyEmail: action({
       summary:
-        "Verify the e-mail address with the mailed token. Send the password with it, because a stranger may have registered the address. The password and the profile replace what was registered. An account that still has no password gets an e-mail for choosing one",
+        "Verify the e-mail address with the mailed token. It sets the password, and its profile replaces the registered one. Without a password, an e-mail for choosing one follows",
       access: "public",
       params: {
         token: MailedToken,
@@ -172,7 +176,8 @@ export const iam = defineContract({
       rest: { method: "POST", path: "/auth/refresh", session: "renews", problems: [401] },
     }),
     logout: action({
-      summary: "End the current session",
+      summary:
+        "End the current session, and the push subscriptions that it has registered",
       access: "user",
       params: {},
       rest: { method: "POST", path: "/auth/logout", session: "ends", status: 204 },

@@ -1,5 +1,4 @@
 import type { ServiceBroker } from "moleculer";
-import { isOtherReleaseRunning } from "#shared/node/version";
 import { SESSION_CHANGED } from "./contract.ts";
 import { buildRelyingParty, type RelyingParty } from "./passkeys/passkeys.ts";
 import { createSealer, type Sealer, SecretCipher } from "./second-factor/sealer.ts";
@@ -49,7 +48,6 @@ export function createDeps(broker: ServiceBroker): IamDeps {
     const cipher = SECRETS_KEY ? new SecretCipher(Buffer.from(SECRETS_KEY)) : undefined;
     const keys = await Keyring.load(backbone.database("iam"), JWT_PRIVATE_KEY, {
       cipher,
-      isUpgrading: () => isOtherReleaseRunning(broker),
       logger: broker.getLogger("iam"),
     });
     const storedCipher = new SecretCipher(Buffer.from(keys.computeHmac("sealing", "")));

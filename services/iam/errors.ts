@@ -59,11 +59,7 @@ export const TooManyTriesError = rateLimited(
 );
 export const WrongCredentialsError = unauthenticated(
   "WRONG_CREDENTIALS",
-  "The e-mail address or password is wrong.",
-);
-export const EmailNotVerifiedError = forbidden(
-  "EMAIL_NOT_VERIFIED",
-  'Verify your e-mail address first with the mailed token, or set a new password with "forgot password", which also verifies it.',
+  "The e-mail address or password is wrong. If you have just registered, first open the link in the e-mail.",
 );
 export const SecondFactorNeededError = unauthenticated(
   "SECOND_FACTOR_NEEDED",

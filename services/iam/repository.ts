@@ -58,6 +58,3 @@ export async function checkAdminRemains(tx: Tx<"iam">): Promise<void> {
   const adminCount = await users(tx).countDocuments({ "roles.role": "admin" });
   if (adminCount === 0) throw new LastAdminError();
 }
-
-export const endSession = (tx: Tx<"iam">, id: string) =>
-  sessions(tx).updateOne({ _id: id, endedAt: null }, { $set: { endedAt: tx.now } });

@@ -174,14 +174,9 @@ export class Rest {
     // A name may end in a unique id, as in `staffA-1f3c`. The password omits that id, because its digits would slow the
     // password strength check by 70 ms.
     const password = `a long password of ${name.split("-")[0]}`;
-    await this.ok(
-      201,
-      this.post("/auth/register", { email, password, displayName: name }),
-    );
-    await this.ok(
-      200,
-      this.post("/auth/verify-email", { token: await this.mailedToken(admin, email) }),
-    );
+    await this.ok(201, this.post("/auth/register", { email, displayName: name }));
+    const token = await this.mailedToken(admin, email);
+    await this.ok(200, this.post("/auth/verify-email", { token, password }));
     const person = await this.login(email, password);
     await this.settled();
     return person;

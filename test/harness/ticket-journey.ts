@@ -32,7 +32,6 @@ export function createTicketJourney(rest: Rest, admin: Person): TicketJourney {
     async register() {
       const registered = await rest.post("/auth/register", {
         email: "Mary@Example.com",
-        password: "a long enough password",
         displayName: "Mary",
       });
       assert.equal(registered.status, 201);
@@ -47,12 +46,13 @@ export function createTicketJourney(rest: Rest, admin: Person): TicketJourney {
         password: "a long enough password",
       });
       assert.partialDeepStrictEqual(unverifiedLogin, {
-        status: 403,
-        body: { code: "EMAIL_NOT_VERIFIED" },
+        status: 401,
+        body: { code: "WRONG_CREDENTIALS" },
       });
       const token = await rest.mailedToken(admin, "mary@example.com");
-      assert.equal((await rest.post("/auth/verify-email", { token })).status, 200);
-      resident = await rest.login("mary@example.com", "a long enough password");
+      const password = "a long enough password";
+      await rest.ok(200, rest.post("/auth/verify-email", { token, password }));
+      resident = await rest.login("mary@example.com", password);
       assert.match(resident.token, /^ey/);
     },
 

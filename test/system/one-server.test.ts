@@ -66,10 +66,7 @@ async function startService(): Promise<void> {
 
 async function moveIn(): Promise<void> {
   const [email, password] = ["olga@example.com", "seven quiet owls in a barn"];
-  await rest.ok(
-    201,
-    rest.post("/auth/register", { email, password, displayName: "Olga" }),
-  );
+  await rest.ok(201, rest.post("/auth/register", { email, displayName: "Olga" }));
   const { raw } = await waitFor(() => smtp.to(email)[0], {
     message: "her e-mail",
   });
@@ -77,7 +74,7 @@ async function moveIn(): Promise<void> {
   expect(text).toContain(`${publicUrl}/app/verify-email`);
   await rest.ok(
     200,
-    rest.post("/auth/verify-email", { token: /^eyJ\S+/m.exec(text)?.[0] }),
+    rest.post("/auth/verify-email", { token: /^eyJ\S+/m.exec(text)?.[0], password }),
   );
   resident = await rest.login(email, password);
   const create = async (path: string, body = {}) =>

@@ -335,7 +335,11 @@ describe.each(recordedFormats())(
       const { rest } = product;
       const verified = await rest.post("/auth/verify-email", { token: links.verify });
       expect(verified).toMatchObject({ status: 200 });
-      await rest.login(UNVERIFIED, PASSWORD);
+      // The stored password may be a stranger's, so the verification discards it.
+      await rest.ok(
+        401,
+        rest.post("/auth/login", { email: UNVERIFIED, password: PASSWORD }),
+      );
 
       const reset = { token: links.reset, password: NEW_PASSWORD };
       expect((await rest.post("/auth/reset-password", reset)).status).toBeLessThan(300);

@@ -147,15 +147,13 @@ export const accountActions = {
     rest: { ...command("/users/{id}/email"), status: 202 },
   }),
   confirmEmail: action({
-    summary: "Confirm a change of the e-mail address with one of the two mailed tokens",
+    summary:
+      "Confirm a change of the e-mail address with one of the two mailed tokens. It needs the access token of that account, unless an administrator has started the change",
     access: "public",
     params: {
       token: MailedToken,
       requireLogin: Type.Optional(
-        Type.Boolean({
-          description:
-            "If true, a change that a user has asked for can be confirmed only with that user's access token. Send it, so that nobody confirms a stranger's request by mistake.",
-        }),
+        Type.Boolean({ deprecated: true, description: "Has no effect." }),
       ),
     },
     result: Type.Object({

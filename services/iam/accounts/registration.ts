@@ -1,12 +1,10 @@
 /**
  * Registers accounts. If the address already has a verified account, that account stays as it is, and its owner gets an
- * e-mail. An unverified account has one password or none: if two registrations disagree, either may be a stranger's, so
- * whoever reads the e-mail chooses the password.
+ * e-mail. Anybody can register any address, so an account gets its password only from whoever reads its e-mail.
  */
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import { EmailTakenError } from "../errors.ts";
 import {
   publishCreated,
   publishEmailVerified,
@@ -22,30 +20,19 @@ import { endAccess } from "../sessions/end-access.ts";
 /** The minimum time between two e-mails about repeated registrations of an address. */
 const MIN_NOTICE_INTERVAL_MS = 10 * 60_000;
 
-/** The account that had the address before the transaction began, and whether it has the registration's password. */
-export interface EarlierAccount {
-  id: string;
-  isSamePassword: boolean;
-}
-
 /**
  * Inserts the user, or handles a repeated registration if the address already has an account.
  * @throws EmailTakenError if a concurrent request has inserted the same address; the caller should then try again
  */
-export async function saveRegistration(
-  tx: Tx<"iam">,
-  user: UserDoc,
-  earlierAccount: EarlierAccount | null,
-): Promise<void> {
+export async function saveRegistration(tx: Tx<"iam">, user: UserDoc): Promise<void> {
   const existingUser = await users(tx).findOne({ email: user.email });
   if (!existingUser) {
     await insertUser(tx, user);
     return publishCreated(tx, user);
   }
   const { _id, emailVerifiedAt, registeredAgainAt } = existingUser;
-  if (earlierAccount?.id !== _id) throw new EmailTakenError();
-  // The limit on e-mails does not apply to this step, because the registration that it ignores may be the owner's.
-  if (!emailVerifiedAt && !earlierAccount.isSamePassword && hasPassword(existingUser))
+  // A password that an earlier release has stored may be a stranger's, and a node of that release would keep it.
+  if (!emailVerifiedAt && hasPassword(existingUser))
     await changeUser(tx, _id, () => ({ passwordHash: createUnusableHash() }));
   if (registeredAgainAt && +tx.now - +registeredAgainAt < MIN_NOTICE_INTERVAL_MS) return;
   const { displayName, locale, timeZone } = user;

@@ -57,3 +57,21 @@ export async function endAccess(
     publishSecurityChanged(tx, userId, cause, { endsPush: true });
   return user;
 }
+
+/**
+ * Ends one session, and the push subscriptions that it has registered.
+ * @returns false if the user has no such open session
+ */
+export async function endSession(
+  tx: Tx<"iam">,
+  userId: string,
+  sessionId: string,
+): Promise<boolean> {
+  const { matchedCount } = await sessions(tx).updateOne(
+    { _id: sessionId, userId, endedAt: null },
+    { $set: { endedAt: tx.now } },
+  );
+  if (matchedCount > 0)
+    publishSecurityChanged(tx, userId, "session_ended", { sessionId });
+  return matchedCount > 0;
+}

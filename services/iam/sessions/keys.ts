@@ -46,8 +46,6 @@ export interface SigningKey {
 export interface Sealing {
   /** Encrypts with SECRETS_KEY. It is undefined if that setting is missing. */
   cipher: SecretCipher | undefined;
-  /** Returns true while nodes of another release are running, which may be unable to read an encrypted key. */
-  isUpgrading: () => boolean;
   logger: Logger;
 }
 
@@ -212,14 +210,10 @@ export class Keyring {
   }
 
   #seal(_id: string, pem: string): Pick<KeyDoc, "_id" | "privateKey" | "isSealed"> {
-    const sealing = this.#sealing;
-    if (sealing?.cipher && !sealing.isUpgrading())
-      return { _id, privateKey: sealing.cipher.encrypt(pem, _id), isSealed: true };
-    if (sealing?.cipher)
-      sealing.logger.warn(
-        "The new signing key is stored unencrypted, because nodes of another release are running; remedy: rotate it again after the upgrade.",
-      );
-    return { _id, privateKey: pem };
+    const cipher = this.#sealing?.cipher;
+    return cipher
+      ? { _id, privateKey: cipher.encrypt(pem, _id), isSealed: true }
+      : { _id, privateKey: pem };
   }
 
   /** Returns undefined if the key was encrypted with another SECRETS_KEY than this node has. */

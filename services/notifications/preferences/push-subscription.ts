@@ -16,7 +16,7 @@ export interface SubscriptionDoc {
   createdAt: Date;
   /** When the browser last registered this subscription. Subscriptions of earlier releases lack the field. */
   registeredAt?: Date;
-  /** The session that last registered it. If the user removes that session, as for a lost phone, the subscription ends. */
+  /** The session that last registered it. The subscription ends if that session logs out or is removed. */
   sessionId?: string;
 }
 

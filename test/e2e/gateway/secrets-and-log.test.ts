@@ -60,10 +60,9 @@ describe("a password under an Idempotency-Key", () => {
 
 describe("signing keys with SECRETS_KEY", () => {
   const logger = { warn: jest.fn() };
-  const load = (db, secret, isUpgrading = false) =>
+  const load = (db, secret) =>
     Keyring.load(db, "", {
       cipher: secret && new SecretCipher(Buffer.from(secret)),
-      isUpgrading: () => isUpgrading,
       logger,
     });
   const createDb = (name) => ({ collection: () => iamDb.collection(name) });
@@ -74,11 +73,6 @@ describe("signing keys with SECRETS_KEY", () => {
     await rest.ok(200, rest.as(admin).post("/ops/keys/rotate", {}));
     expect(await listPlainKeys("signing_keys")).toEqual([]);
     expect((await load(iamDb, world.env.SECRETS_KEY)).jwks(clock())).toHaveLength(2);
-  });
-
-  it("stay readable for the nodes of an earlier release during an upgrade", async () => {
-    await load(createDb("upgraded_keys"), "secret", true);
-    expect(await listPlainKeys("upgraded_keys")).toHaveLength(1);
   });
 
   it("are replaced if SECRETS_KEY is lost, and an earlier unencrypted key does not become valid again", async () => {

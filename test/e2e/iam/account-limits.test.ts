@@ -60,7 +60,7 @@ it("rejects a calendar feed above the user's limit until the user deletes a feed
 
 it("rejects an e-mail change if another account has verified the new address in the meantime", async () => {
   const email = "shared@example.org";
-  const confirm = (token: string) => rest.post("/auth/confirm-email", { token });
+  const confirm = (token: string) => rest.as(ann).post("/auth/confirm-email", { token });
   await rest.ok(
     202,
     rest.as(ann).post("/users/me/email", { email, currentPassword: ann.password }),

@@ -252,7 +252,8 @@ describe("passkeys", () => {
 });
 
 describe("changing the e-mail address", () => {
-  const confirm = (token: string) => rest.post("/auth/confirm-email", { token });
+  const confirm = (token: string, person?) =>
+    (person ? rest.as(person) : rest).post("/auth/confirm-email", { token });
 
   it("the change takes effect only after both the old and the new address have confirmed it", async () => {
     const emil = await rest.newPerson(admin, "Emil");
@@ -275,11 +276,17 @@ describe("changing the e-mail address", () => {
       await linkTo(emil.email, /Change/),
       await linkTo("emil@example.org", /Confirm/),
     ];
-    expect((await confirm(fresh)).body).toEqual({ changed: false, waitingFor: "old" });
-    expect((await confirm(fresh)).body).toEqual({ changed: false, waitingFor: "old" });
+    expect((await confirm(fresh, emil)).body).toEqual({
+      changed: false,
+      waitingFor: "old",
+    });
+    expect((await confirm(fresh, emil)).body).toEqual({
+      changed: false,
+      waitingFor: "old",
+    });
     expect((await rest.as(emil).get("/users/me")).body.email).toBe(emil.email);
-    expect((await confirm(old)).body).toEqual({ changed: true, waitingFor: null });
-    expect((await confirm(old)).body.code).toBe("EMAIL_TOKEN_INVALID");
+    expect((await confirm(old, emil)).body).toEqual({ changed: true, waitingFor: null });
+    expect((await confirm(old, emil)).body.code).toBe("EMAIL_TOKEN_INVALID");
     await rest.login("emil@example.org", emil.password);
     expect(
       (await rest.post("/auth/login", { email: emil.email, password: emil.password }))
@@ -306,7 +313,7 @@ describe("changing the e-mail address", () => {
         ({ subject }: { subject: string }) => subject === "You already have an account",
       );
     }, "word to the owner");
-    expect((await confirm(old)).body).toEqual({ changed: false, waitingFor: "new" });
+    expect((await confirm(old, fay)).body).toEqual({ changed: false, waitingFor: "new" });
     // The old address's token can't be turned into one for the new address.
     expect((await confirm(old.replace(".old.", ".new."))).body.code).toBe(
       "EMAIL_TOKEN_INVALID",

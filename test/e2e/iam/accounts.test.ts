@@ -16,12 +16,11 @@ describe("passwords", () => {
     "qwertyuiop123",
     "weakling@example.com",
     "letmeinletmein",
-  ])("registration rejects the weak password %s", async (password) => {
-    const answer = await rest.post("/auth/register", {
-      email: "weakling@example.com",
-      password,
-      displayName: "W",
-    });
+  ])("a verification rejects the weak password %s", async (password) => {
+    const email = "weakling@example.com";
+    await rest.ok(201, rest.post("/auth/register", { email }));
+    const token = await rest.mailedToken(admin, email);
+    const answer = await rest.post("/auth/verify-email", { token, password });
     expect(answer).toMatchObject({
       status: 422,
       body: {

@@ -129,8 +129,8 @@ async function listEnded(person) {
     push: (await count(self, "/push-subscriptions")) === 0,
     resetLink: reset.body.code === "RESET_TOKEN_INVALID",
     addressLink:
-      (await rest.post("/auth/confirm-email", { token: person.tokens.new })).status !==
-      200,
+      (await rest.as(self).post("/auth/confirm-email", { token: person.tokens.new }))
+        .status !== 200,
     passkeys: (await count(self, "/users/me/passkeys")) === 0,
     key:
       (await rest.as({ token: person.key }).get(`/buildings/${buildingId}`)).status !==
@@ -220,7 +220,7 @@ const EVENTS = [
     ends: LINKS,
     async run(person) {
       for (const token of [person.tokens.old, person.tokens.new])
-        await rest.ok(200, rest.post("/auth/confirm-email", { token }));
+        await rest.ok(200, rest.as(person).post("/auth/confirm-email", { token }));
       person.email = person.newEmail;
     },
   },
@@ -240,14 +240,29 @@ describe("what an event ends", () => {
     }
   });
 
-  it("removing one session ends only the push subscription of that device", async () => {
-    const uma = await rest.newPerson(admin, "Uma");
+  it.each([
+    ["logging out", (phone) => rest.ok(204, rest.as(phone).post("/auth/logout"))],
+    [
+      "removing a session",
+      async (phone) => {
+        const [{ id }] = (await rest.as(phone).get("/users/me/sessions")).body.items;
+        await rest.ok(204, rest.as(phone).delete(`/users/me/sessions/${id}`));
+      },
+    ],
+    [
+      "reusing a refresh token",
+      async ({ refreshToken }) => {
+        const refresh = (refreshToken) => rest.post("/auth/refresh", { refreshToken });
+        await refresh((await refresh(refreshToken)).body.refreshToken);
+        await rest.ok(401, refresh(refreshToken));
+      },
+    ],
+  ])("%s ends only the push subscription of that device", async (_, end) => {
+    const uma = await rest.newPerson(admin, `Uma-${newId()}`);
     const { body: own } = await subscribe(uma);
-    await subscribe(await rest.login(uma.email, uma.password));
-    const [phone] = (await rest.as(uma).get("/users/me/sessions")).body.items;
-    const remove = () =>
-      rest.ok(204, rest.as(uma).delete(`/users/me/sessions/${phone.id}`));
-    expect(await catchMails(uma.email, remove)).toEqual([]);
+    const phone = await rest.login(uma.email, uma.password);
+    await subscribe(phone);
+    expect(await catchMails(uma.email, () => end(phone))).toEqual([]);
     expect((await rest.as(uma).get("/push-subscriptions")).body.items).toEqual([own]);
   });
 
@@ -307,7 +322,7 @@ describe("announcing lasting changes", () => {
     await rest.ok(202, rest.as(admin).post(`/users/${bea.id}/email`, { email }));
     const token = await findToken(email, /Confirm/);
     await expectOneMail(bea.email, "a different e-mail address", () =>
-      rest.ok(200, rest.post("/auth/confirm-email", { token, requireLogin: true })),
+      rest.ok(200, rest.post("/auth/confirm-email", { token })),
     );
     expect(await listMails(email)).toHaveLength(1);
   });

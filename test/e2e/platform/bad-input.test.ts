@@ -208,13 +208,12 @@ describe("input normalisation", () => {
       }),
     );
     expect(made.body.email).toBe("zoe@xn--mnchen-3ya.example");
+    const token = await rest.mailedToken(admin, made.body.email);
+    await rest.ok(200, rest.post("/auth/verify-email", { ...account, token }));
     const login = (email: string) =>
       rest.post("/auth/login", { email, password: account.password });
     for (const email of ["zoe@m\u00fcnchen.example", " ZOE@xn--mnchen-3ya.EXAMPLE"])
-      expect(await login(email)).toMatchObject({
-        status: 403,
-        body: { code: "EMAIL_NOT_VERIFIED" },
-      });
+      await rest.ok(200, login(email));
   });
 
   it("the member search finds a name by another spelling, such as GROSS for Groß", async () => {

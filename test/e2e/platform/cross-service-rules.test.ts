@@ -262,7 +262,7 @@ describe("registration", () => {
     ).toBe(401);
   });
 
-  it("if an unverified address is registered again with another password, neither password works, and an e-mail asks for one", async () => {
+  it("no registered password works after a verification with the token alone, and an e-mail asks for one", async () => {
     const email = "contested@example.com";
     await rest.ok(201, register(email, "Early"));
     const token = await rest.mailedToken(admin, email);

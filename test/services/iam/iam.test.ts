@@ -24,14 +24,14 @@ const iam = await setUpService(schema, {
 });
 const password = "seven quiet owls in a barn";
 const register = (email: string) =>
-  iam.call("iam.register", { email, password, displayName: "Ann Oak" });
+  iam.call("iam.register", { email, displayName: "Ann Oak" });
 
 it("a user can register, verify their e-mail address and log in", async () => {
   const email = "ann@example.com";
   const { id: userId } = await register(email);
   expect(await iam.published("user.created", { email })).toMatchObject([{ userId }]);
   const { token } = await iam.call("iam.verificationToken", { userId });
-  await iam.call("iam.verifyEmail", { token });
+  await iam.call("iam.verifyEmail", { token, password });
   const { accessToken } = await iam.call("iam.login", { email, password });
   expect(await iam.call("iam.authenticate", { token: accessToken })).toMatchObject({
     userId,
@@ -42,7 +42,7 @@ it("rejects an expired access token, even if it was accepted before it expired",
   const login = { email: "cem@example.com", password };
   const { id: userId } = await register(login.email);
   const { token } = await iam.call("iam.verificationToken", { userId });
-  await iam.call("iam.verifyEmail", { token });
+  await iam.call("iam.verifyEmail", { token, password });
   const { accessToken } = await iam.call("iam.login", login);
   const authenticate = () => iam.call("iam.authenticate", { token: accessToken });
   await authenticate();
@@ -122,7 +122,7 @@ describe("an operator's account commands", () => {
   const registerVerified = async (email: string) => {
     const { id: userId } = await register(email);
     const { token } = await iam.call("iam.verificationToken", { userId });
-    await iam.call("iam.verifyEmail", { token });
+    await iam.call("iam.verifyEmail", { token, password });
   };
 
   it("makeAdmin replaces an unverified account's password with the one that the operator provides", async () => {

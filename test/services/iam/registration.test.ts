@@ -3,6 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS, newId } from "#backbone/basics";
 import schema from "../../../services/iam/iam.service.ts";
 import { removeOverwrittenPasswords } from "../../../services/iam/migrations/remove-overwritten-passwords.ts";
+import { hashPassword, hasPassword } from "../../../services/iam/passwords/hash.ts";
 import { users } from "../../../services/iam/repository.ts";
 import { setUpService } from "../../support/services/service.ts";
 
@@ -25,6 +26,15 @@ async function register(...passwords) {
     );
   return { email, userId: ids[0] };
 }
+/** Creates an unverified account with a password, as release 1.9.0 stores it. */
+async function registerAsEarlierRelease(password) {
+  const account = await register(null);
+  const passwordHash = await hashPassword(password);
+  await users(iam.db).updateOne({ _id: account.userId }, { $set: { passwordHash } });
+  return account;
+}
+const storesPassword = async ({ userId }) =>
+  hasPassword(await users(iam.db).findOne({ _id: userId }));
 async function verify({ userId }, params = {}) {
   const { token } = await iam.call("iam.verificationToken", { userId });
   return iam.call("iam.verifyEmail", { token, ...params });
@@ -41,61 +51,64 @@ async function loadTokens({ userId }) {
   return (await iam.call("iam.emailChange", { userId, changeId })).change.tokens;
 }
 
-describe("verifying with the token alone", () => {
-  it.each([
-    ["once", [HERS]],
-    ["three times", [HERS, HERS, HERS]],
-  ])("keeps a password that was registered %s", async (_, passwords) => {
-    const account = await register(...passwords);
-    await verify(account);
-    expect(await opens(account, HERS)).toBe(true);
-    expect(await findInvitations(account)).toEqual([]);
+describe("registering", () => {
+  it("accepts a password and stores none", async () => {
+    expect(await storesPassword(await register(OTHER))).toBe(false);
   });
 
-  it("keeps the password after a double click", async () => {
-    const params = { email: "twice@example.com", password: HERS };
-    await Promise.all([
-      iam.call("iam.register", params),
-      iam.call("iam.register", params),
-    ]);
-    const [{ userId }] = await iam.published("user.created", { email: params.email });
-    await verify({ userId });
-    expect(await opens(params, HERS)).toBe(true);
+  it("creates one account after a double click", async () => {
+    const params = { email: "twice@example.com" };
+    await Promise.all([1, 2].map(() => iam.call("iam.register", params)));
+    expect(await iam.published("user.created", params)).toHaveLength(1);
   });
 
-  it.each([
-    ["the owner and then a stranger", [HERS, OTHER]],
-    ["a stranger twice and then the owner", [OTHER, OTHER, HERS]],
-    [
-      "a stranger, the owner without a password, and the stranger again",
-      [OTHER, null, OTHER],
-    ],
-    ["the owner without a password and then a stranger", [null, OTHER]],
-  ])(
-    "keeps no password and asks for one, if the address was registered by %s",
-    async (_, passwords) => {
-      const account = await register(...passwords);
-      await verify(account);
-      expect([await opens(account, HERS), await opens(account, OTHER)]).toEqual([
-        false,
-        false,
-      ]);
-      expect(await findInvitations(account)).toMatchObject([
-        { firstPassword: { email: account.email } },
-      ]);
-      const { token } = await iam.call("iam.resetToken", { userId: account.userId });
-      await iam.call("iam.resetPassword", { token, password: HERS });
-      expect(await opens(account, HERS)).toBe(true);
-      expect(
-        await iam.published("user.security_changed", { userId: account.userId }),
-      ).toEqual([]);
-    },
-  );
+  it("again discards the password that an earlier release has stored", async () => {
+    const account = await registerAsEarlierRelease(OTHER);
+    await iam.call("iam.register", { email: account.email });
+    expect(await storesPassword(account)).toBe(false);
+  });
 });
+
+it("a login to an unverified account fails like one to an unknown address", async () => {
+  const { email } = await registerAsEarlierRelease(OTHER);
+  const [unverified, unknown] = await Promise.all(
+    [email, "nobody@example.com"].map((email) =>
+      iam
+        .call("iam.login", { email, password: OTHER })
+        .catch(({ code, message }) => ({ code, message })),
+    ),
+  );
+  expect(unverified).toEqual({
+    code: "WRONG_CREDENTIALS",
+    message: expect.stringContaining("link in the e-mail"),
+  });
+  expect(unknown).toEqual(unverified);
+});
+
+it.each([
+  ["this release", register],
+  ["an earlier release", registerAsEarlierRelease],
+])(
+  "verifying with the token alone asks for a password, although %s got one with the registration",
+  async (_, create) => {
+    const account = await create(OTHER);
+    await verify(account);
+    expect(await opens(account, OTHER)).toBe(false);
+    expect(await findInvitations(account)).toMatchObject([
+      { firstPassword: { email: account.email } },
+    ]);
+    const { token } = await iam.call("iam.resetToken", { userId: account.userId });
+    await iam.call("iam.resetPassword", { token, password: HERS });
+    expect(await opens(account, HERS)).toBe(true);
+    expect(
+      await iam.published("user.security_changed", { userId: account.userId }),
+    ).toEqual([]);
+  },
+);
 
 describe("verifying with a password", () => {
   it("replaces a stranger's password and profile, and a weak password leaves the link usable", async () => {
-    const account = await register(OTHER);
+    const account = await registerAsEarlierRelease(OTHER);
     await expect(verify(account, { password: "password1234" })).rejects.toMatchObject({
       code: "WEAK_PASSWORD",
     });
@@ -126,41 +139,41 @@ describe("verifying with a password", () => {
 
 describe("a change of address", () => {
   it.each([
-    ["keeps the only password", [HERS], true],
-    ["asks for a password if two were registered", [HERS, OTHER], false],
-  ])("that corrects a mistyped address %s", async (_, passwords, isKept) => {
-    const account = await register(...passwords);
+    ["keeps a verified account's password", true],
+    ["discards an unverified account's password, and asks for one", false],
+  ])("by an administrator needs no login, and %s", async (_, isKept) => {
+    const account = await registerAsEarlierRelease(HERS);
+    if (isKept) await verify(account, { password: HERS });
     const email = `corrected.${account.email}`;
     await iam.as(admin)("iam.replaceEmail", { id: account.userId, email });
-    await iam.call("iam.confirmEmail", {
-      token: (await loadTokens(account)).new,
-      requireLogin: true,
-    });
-    expect([await opens({ email }, HERS), await opens({ email }, OTHER)]).toEqual([
-      isKept,
-      false,
-    ]);
+    await iam.call("iam.confirmEmail", { token: (await loadTokens(account)).new });
+    expect(await opens({ email }, HERS)).toBe(isKept);
     expect(await findInvitations(account)).toMatchObject(
       isKept ? [] : [{ firstPassword: { email } }],
     );
   });
 
-  it("that a user has asked for needs that user's login if `requireLogin` is sent", async () => {
-    const account = await register(OTHER);
-    await verify(account);
+  it("that a user has asked for needs that user's login, whatever `requireLogin` says", async () => {
+    const account = await register(null);
+    await verify(account, { password: OTHER });
     const asOwner = iam.as({ ...admin, userId: account.userId, roles: [] });
     await asOwner("iam.changeEmail", {
       email: "resident@example.com",
       currentPassword: OTHER,
     });
     const tokens = await loadTokens(account);
-    await iam.call("iam.confirmEmail", { token: tokens.old });
-    const params = { token: tokens.new, requireLogin: true };
     for (const call of [iam.call, iam.as(admin)])
-      await expect(call("iam.confirmEmail", params)).rejects.toMatchObject({
-        code: "OWNER_LOGIN_NEEDED",
-      });
-    expect(await asOwner("iam.confirmEmail", params)).toMatchObject({ changed: true });
+      for (const params of [
+        { token: tokens.old },
+        { token: tokens.new, requireLogin: false },
+      ])
+        await expect(call("iam.confirmEmail", params)).rejects.toMatchObject({
+          code: "OWNER_LOGIN_NEEDED",
+        });
+    await asOwner("iam.confirmEmail", { token: tokens.old });
+    expect(await asOwner("iam.confirmEmail", { token: tokens.new })).toMatchObject({
+      changed: true,
+    });
   });
 
   it("by an administrator is rejected if a verified account has the address, but not if an unverified one has it", async () => {
@@ -174,24 +187,20 @@ describe("a change of address", () => {
 });
 
 it("the upgrade removes only the passwords that an earlier release has overwritten in unverified accounts", async () => {
-  const [overwritten, verified, repeated] = [
-    await register(OTHER),
-    await register(HERS),
-    await register(HERS, HERS),
+  const [overwritten, verified] = [
+    await registerAsEarlierRelease(OTHER),
+    await register(null),
   ];
-  await verify(verified);
+  await verify(verified, { password: HERS });
   await users(iam.db).updateMany(
     { _id: { $in: [overwritten.userId, verified.userId] } },
     { $set: { repeatedAt: new Date(Date.now() - HOUR_MS), registrationId: newId() } },
   );
   await removeOverwrittenPasswords(iam.db, iam.broker.logger);
-  for (const account of [overwritten, repeated]) await verify(account);
-  expect([
-    await opens(overwritten, OTHER),
-    await opens(verified, HERS),
-    await opens(repeated, HERS),
-  ]).toEqual([false, true, true]);
-  expect(await findInvitations(overwritten)).toHaveLength(1);
+  expect([await storesPassword(overwritten), await opens(verified, HERS)]).toEqual([
+    false,
+    true,
+  ]);
 });
 
 it("checking a verification link doesn't use it up, and tells a used link from an expired one", async () => {

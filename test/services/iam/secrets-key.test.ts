@@ -2,6 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { generate, generateSecret } from "otplib";
 import schema from "../../../services/iam/iam.service.ts";
+import { hashPassword } from "../../../services/iam/passwords/hash.ts";
 import { users } from "../../../services/iam/repository.ts";
 import { newRecoveryCodes } from "../../../services/iam/second-factor/codes.ts";
 import { SecretCipher } from "../../../services/iam/second-factor/sealer.ts";
@@ -13,7 +14,8 @@ const password = "seven quiet owls in a barn";
 
 /** Creates an account whose app's secret was encrypted with this key, and returns two ways to log in. */
 async function setUpApp(email, key) {
-  const { id: _id } = await iam.call("iam.register", { email, password });
+  const { id: _id } = await iam.call("iam.register", { email });
+  const passwordHash = await hashPassword(password);
   const [secret, { codes, hashes }] = [generateSecret(), newRecoveryCodes()];
   const sealed = new SecretCipher(Buffer.from(key)).encrypt(secret, _id);
   const now = new Date();
@@ -25,7 +27,7 @@ async function setUpApp(email, key) {
   };
   await users(iam.db).updateOne(
     { _id },
-    { $set: { emailVerifiedAt: now, secondFactor } },
+    { $set: { emailVerifiedAt: now, passwordHash, secondFactor } },
   );
   const logIn = (code) => iam.call("iam.login", { email, password, code });
   return {
@@ -38,7 +40,6 @@ it("an app that was set up without SECRETS_KEY still logs in", async () => {
   const cipher = new SecretCipher(Buffer.from("A".repeat(43)));
   const keys = await Keyring.load(iam.db, "", {
     cipher,
-    isUpgrading: () => false,
     logger: console,
   });
   const { withApp } = await setUpApp("ann@example.com", keys.computeHmac("sealing", ""));

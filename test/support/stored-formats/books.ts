@@ -132,12 +132,11 @@ async function joinByName({ rest, people, unitId, quiet }: Office): Promise<Pers
     201,
     rest.post("/auth/register", {
       email: LINKED,
-      password: PASSWORD,
       displayName: "Lena Linked",
     }),
   );
   const token = await rest.mailedToken(people.admin, LINKED);
-  await rest.ok(200, rest.post("/auth/verify-email", { token }));
+  await rest.ok(200, rest.post("/auth/verify-email", { token, password: PASSWORD }));
   const lena = await rest.login(LINKED, PASSWORD);
   await rest.moveIn(lena, people.manager, unitId);
   await quiet();

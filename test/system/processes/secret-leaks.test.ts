@@ -39,15 +39,15 @@ async function useSecrets(rest: Rest): Promise<void> {
   );
   const about = { email, displayName: "Ann" };
   await expectRejection(
-    rest.post("/auth/register", { ...about, password: secrets["a weak password"] }),
-  );
-  await expectRejection(
     rest.post("/auth/register", { ...about, password, extra: password }),
   );
   await rest.ok(201, rest.post("/auth/register", { ...about, password }));
   const verification = await rest.mailedToken(admin, email);
   secrets["a verification token"] = verification;
-  await rest.ok(200, rest.post("/auth/verify-email", { token: verification }));
+  const verify = (password) =>
+    rest.post("/auth/verify-email", { token: verification, password });
+  await expectRejection(verify(secrets["a weak password"]));
+  await rest.ok(200, verify(password));
   await expectRejection(rest.post("/auth/verify-email", { token: `${verification}x` }));
   await expectRejection(
     rest.post("/auth/login", { email, password: secrets["a wrong password"] }),

@@ -8,9 +8,9 @@ import {
 } from "../../errors.ts";
 import { publishUpdated } from "../../events.ts";
 import { type UserDoc, viewUser } from "../../model.ts";
-import { hashPassword } from "../../passwords/hash.ts";
+import { createUnusableHash, hashPassword } from "../../passwords/hash.ts";
 import { checkPassword } from "../../passwords/strength.ts";
-import { changeUser, findUser } from "../../repository.ts";
+import { findUser } from "../../repository.ts";
 import { endAccess } from "../../sessions/end-access.ts";
 import { VERIFICATION_TTL_S } from "../../sessions/tokens.ts";
 import { announceVerified } from "../registration.ts";
@@ -72,15 +72,14 @@ export const verifyEmail = implement(
     logAccount(userId);
     if (password !== undefined)
       await checkPassword(password, [email, profile.displayName ?? ""]);
-    const passwordHash = password && (await hashPassword(password));
-    const verify = (storedUser: UserDoc): Partial<UserDoc> => {
-      checkUnverified(storedUser, { email, registrationId });
-      return { ...profile, ...(passwordHash && { passwordHash }), emailVerifiedAt: now };
-    };
+    // The stored hash is always replaced, because an earlier release may have stored a stranger's password.
+    const passwordHash =
+      password === undefined ? createUnusableHash() : await hashPassword(password);
     return store.inTransaction(async (tx) => {
-      const user = passwordHash
-        ? await endAccess(tx, userId, "first_password", verify)
-        : await changeUser(tx, userId, verify);
+      const user = await endAccess(tx, userId, "first_password", (storedUser) => {
+        checkUnverified(storedUser, { email, registrationId });
+        return { ...profile, passwordHash, emailVerifiedAt: now };
+      });
       if (Object.keys(profile).length > 0) publishUpdated(tx, user, profile);
       announceVerified(tx, user);
       return viewUser(user);

@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { canonicalEmail } from "#shared/formats/email";
-import { EmailNotVerifiedError, WrongCredentialsError } from "../../errors.ts";
+import { WrongCredentialsError } from "../../errors.ts";
 import { hashPassword, matchPassword } from "../../passwords/hash.ts";
 import { findUserByEmail, renewHash } from "../../repository.ts";
 import { checkSecondFactor } from "../../second-factor/codes.ts";
@@ -12,11 +12,12 @@ export const login = implement("iam.login", async (context) => {
   const email = canonicalEmail(params.email);
   const user = await findUserByEmail(store.db, email);
   if (user) context.logAccount(user._id);
-  // The password is checked even if the account does not exist, so that the response time doesn't reveal which
-  // addresses have an account.
+  // The password is checked even if the account does not exist or is unverified, so that neither the response nor its
+  // time reveals which addresses have an account.
+  const storedHash = user?.emailVerifiedAt ? user.passwordHash : undefined;
   let isOutdated = false;
   const isCorrect = async () => {
-    const match = await matchPassword(user?.passwordHash, params.password);
+    const match = await matchPassword(storedHash, params.password);
     isOutdated = match === "outdated";
     return match !== "wrong";
   };
@@ -25,7 +26,6 @@ export const login = implement("iam.login", async (context) => {
     !user
   )
     throw new WrongCredentialsError();
-  if (!user.emailVerifiedAt) throw new EmailNotVerifiedError();
   if (isOutdated) await renewHash(store.db, user, await hashPassword(params.password));
   const { sealer } = await deps.loadSecrets();
   await checkSecondFactor({ db: store.db, sealer, now, ip: clientIp }, user, params.code);

@@ -1,11 +1,10 @@
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { endSession } from "../../repository.ts";
-import { endAccess } from "../end-access.ts";
+import { endAccess, endSession } from "../end-access.ts";
 
 export const logout = implement(
   "iam.logout",
   async ({ deps: { invalidateActorCache }, actor, store }) => {
-    await store.inTransaction((tx) => endSession(tx, actor.sessionId));
+    await store.inTransaction((tx) => endSession(tx, actor.userId, actor.sessionId));
     invalidateActorCache(actor.userId);
     return {};
   },

@@ -2,7 +2,8 @@ import type { Store } from "#backbone";
 import { implement } from "#shared/domain/implement";
 import { RefreshReusedError, SessionEndedError } from "../../errors.ts";
 import { decideRefresh } from "../../model.ts";
-import { endSession, findUser, sessions } from "../../repository.ts";
+import { findUser, sessions } from "../../repository.ts";
+import { endSession } from "../end-access.ts";
 import { hashToken, parseSessionId } from "../sessions.ts";
 
 export const refresh = implement(
@@ -64,7 +65,7 @@ function rotateRefreshToken(
     const hash = hashToken(token);
     const verdict = decideRefresh(session, hash, now);
     if (verdict === "ended") throw new SessionEndedError();
-    if (verdict === "reused") await endSession(tx, session._id);
+    if (verdict === "reused") await endSession(tx, session.userId, session._id);
     if (verdict === "rotate") {
       const rotatedFields = {
         tokenHash: hashToken(nextToken),

@@ -1,9 +1,9 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { publishSecurityChanged } from "../../events.ts";
 import { type SessionDoc, viewSession } from "../../model.ts";
-import { endSession as end, sessions } from "../../repository.ts";
+import { sessions } from "../../repository.ts";
+import { endSession as end } from "../end-access.ts";
 
 export const listSessions = implement(
   "iam.listSessions",
@@ -25,12 +25,8 @@ export const endSession = implement(
     actor: { userId },
     store,
   }) => {
-    await store.inTransaction(async (tx) => {
-      const session = await sessions(tx).findOne({ _id: id, userId, endedAt: null });
-      if (!session) throw new NotFoundError("The session");
-      await end(tx, id);
-      publishSecurityChanged(tx, userId, "session_ended", { sessionId: id });
-    });
+    if (!(await store.inTransaction((tx) => end(tx, userId, id))))
+      throw new NotFoundError("The session");
     invalidateActorCache(userId);
     return {};
   },
