@@ -5,6 +5,7 @@ import { formatDay, formatMoney } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { MarkAsRead } from "../notifications/mark-as-read.ts";
 import { getSubjectPath } from "../notifications/subjects.ts";
+import { FailedRefunds } from "../payments/failed-refunds.tsx";
 import { CardPayments } from "../payments/refund.tsx";
 import { subjectLinkLabels } from "../payments/words.ts";
 import { manages, usePerson } from "../shell/person.ts";
@@ -56,6 +57,7 @@ export default function InvoicePage({ id }: { id: string }): VNode {
             {isOwed(invoice) && invoice.payerId === me.id && (
               <HowToPay invoice={invoice} />
             )}
+            <FailedRefunds subjectId={invoice.subject.id} />
             <Card>
               <MarkAsRead type="invoice" ids={[id]} />
               <InvoiceLines invoice={invoice} />
@@ -158,6 +160,7 @@ function InvoiceLines({ invoice }: { invoice: Invoice }): VNode {
         {hasDeductions &&
           invoice.credited > 0 &&
           renderLine(t.credited, -invoice.credited)}
+        {invoice.rest < 0 && renderLine(t.overpaid, -invoice.rest, "fw-semibold")}
         {hasDeductions &&
           isOwed(invoice) &&
           renderLine(t.rest, invoice.rest, "fw-semibold")}

@@ -1,6 +1,7 @@
 /** The page with the user's own balance and invoices. Unpaid invoices are listed first. */
 import type { VNode } from "preact";
 import { useAllPages, useList } from "../api/hooks.ts";
+import { FailedRefunds } from "../payments/failed-refunds.tsx";
 import { usePerson } from "../shell/person.ts";
 import { PagedList, WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
@@ -19,6 +20,7 @@ export default function Invoices(): VNode {
   return (
     <Page title={t.invoices}>
       <InvoiceTabs />
+      <FailedRefunds payerId={me.id} />
       <WhenLoaded query={accounts}>
         {(ownAccounts) =>
           ownAccounts.map((account) => (

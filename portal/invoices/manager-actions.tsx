@@ -57,7 +57,10 @@ export function ManagerActions({ invoice }: { invoice: Invoice }): VNode {
           />
         </DialogButton>
       )}
-      {creditableAmount > 0 && (
+      {creditableAmount > 0 && invoice.providerId && invoice.paid > 0 && (
+        <p class="form-text w-100 mb-0">{t.refundInstead}</p>
+      )}
+      {creditableAmount > 0 && !invoice.providerId && (
         <DialogButton
           title={t.credit}
           explain={explain}

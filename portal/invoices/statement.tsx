@@ -138,6 +138,11 @@ const StatementLines = ({
                 .filter(Boolean)
                 .join(" · ")}
             </div>
+            {line.failedAmount && (
+              <strong class="small">
+                {t.refundFailed({ sum: formatMoney(line.failedAmount, currency) })}
+              </strong>
+            )}
           </td>
           <td class="figure-cell">{formatMoney(line.amount, currency)}</td>
           <td class="figure-cell d-none d-sm-table-cell">

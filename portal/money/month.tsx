@@ -7,6 +7,7 @@ import { getToday } from "../invoices/fields.tsx";
 import { formatDay, formatMoney } from "../language/format.ts";
 import { type Figures, findWaitingSteps, sumOverdue } from "../overview/figures.ts";
 import { t as toDoTexts } from "../overview/words.ts";
+import { FailedRefunds } from "../payments/failed-refunds.tsx";
 import { useBuilding } from "../shell/person.ts";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
@@ -57,6 +58,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
           </a>
         </p>
       )}
+      <FailedRefunds buildingId={id} />
       <SplitAccountsNotice />
       <WaitingReminders buildingId={id} />
       <DueLetters />

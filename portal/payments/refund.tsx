@@ -1,13 +1,16 @@
 /** Lets a manager refund a card payment, in full or in part. */
 
 import type { VNode } from "preact";
-import { api, type Invoice, type Payment } from "../api/api.ts";
+import { useState } from "preact/hooks";
+import { api, type Input, type Invoice, type Payment } from "../api/api.ts";
 import { useAllPages, useApi } from "../api/hooks.ts";
+import { ApiError } from "../api/problem.ts";
 import { AmountField } from "../invoices/fields.tsx";
 import { formatDateTime, formatMoney, toMinorUnits } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Select } from "../ui/fields.tsx";
+import { CheckField, Select } from "../ui/fields.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Row, Rows } from "../ui/page.tsx";
 import { usePollingWindow } from "./use-polling-window.ts";
@@ -19,7 +22,7 @@ const explain = texts("payments/refunding/explain");
 
 /**
  * Shows the refunds that are already promised or in progress, so that the manager doesn't refund the same money again.
- * The amount may exceed the rest of the payment, because it can count towards a cancellation's unpaid refund. The rest
+ * The amount may exceed the rest of the payment, because it can count towards a cancellation's pending refund. The rest
  * is proposed only if there is no such refund, because the manager may mean either.
  */
 function RefundAmount(props: { payment: Payment; rest: number; failed: number }): VNode {
@@ -33,11 +36,9 @@ function RefundAmount(props: { payment: Payment; rest: number; failed: number })
               {t.promised({ sum: formatMoney(promised, currency) })}
             </p>
           )}
-          {underWay > 0 && (
+          {underWay > props.failed && (
             <p class="alert alert-warning">
-              {(props.rest > 0 ? t.underWay : t.failed)({
-                sum: formatMoney(props.rest > 0 ? underWay : props.failed, currency),
-              })}
+              {t.underWay({ sum: formatMoney(underWay - props.failed, currency) })}
             </p>
           )}
           {paidOut > 0 && (
@@ -49,7 +50,7 @@ function RefundAmount(props: { payment: Payment; rest: number; failed: number })
           <AmountField
             currency={currency}
             initial={promised + underWay > 0 ? undefined : props.rest}
-            max={props.rest > 0 ? props.rest + underWay : props.failed}
+            max={props.rest + underWay - props.failed}
           />
         </>
       )}
@@ -58,46 +59,78 @@ function RefundAmount(props: { payment: Payment; rest: number; failed: number })
 }
 
 export function RefundButton({ payment }: { payment: Payment }): VNode | null {
-  const { id, version, currency } = payment;
-  const refundableAmount =
-    payment.amount - payment.refundedAmount - (payment.returnedAmount ?? 0);
-  // If nothing is left of the payment, only a failed refund can be sent again, with its own reason.
-  const isUsedUp = refundableAmount <= 0;
-  const refunds = useApi(
-    "/payments/{id}/refunds",
-    { path: { id } },
-    { enabled: isUsedUp },
-  ).data;
-  const failedRefunds = refunds?.items.filter(({ status }) => status === "failed") ?? [];
-  if (payment.status !== "succeeded" || (isUsedUp && failedRefunds.length === 0))
-    return null;
-  const choices = Object.entries(reasons).filter(
-    ([choice]) => !isUsedUp || failedRefunds.some(({ reason }) => reason === choice),
-  );
+  const { id, version, currency, refundedAmount } = payment;
+  const rest = payment.amount - refundedAmount - (payment.returnedAmount ?? 0);
+  const { items = [] } =
+    useApi("/payments/{id}/refunds", { path: { id } }, { enabled: refundedAmount > 0 })
+      .data ?? {};
+  const failedRefunds = items.filter(({ status }) => status === "failed");
+  const failed = failedRefunds.reduce((sum, { amount }) => sum + amount, 0);
+  // The amount that the invoice would owe again, once the server has asked about it.
+  const [owed, setOwed] = useState(0);
+  if (payment.status !== "succeeded" || rest + failed <= 0) return null;
+
+  const post = (body: NonNullable<Input<"post", "/payments/{id}/refunds">["body"]>) =>
+    api.post("/payments/{id}/refunds", { path: { id }, version, body });
+
+  async function refund({ text, has }: FormValues): Promise<void> {
+    try {
+      await post({
+        amount: toMinorUnits(text("amount"), currency),
+        reason: text("reason") as keyof typeof reasons,
+        ...(has("isAdditional") && { resend: false }),
+        ...(has("reopenInvoice") && { reopenInvoice: true }),
+      });
+      setOwed(0);
+    } catch (error) {
+      if (error instanceof ApiError && error.code === "NOT_PAID_TWICE")
+        setOwed((error.problem.conflicts as [{ amount: number }])[0].amount);
+      throw error;
+    }
+  }
+
+  const failedSum = { sum: formatMoney(failed, currency) };
+  const [firstFailed] = failedRefunds;
   return (
-    <DialogButton
-      title={t.refund}
-      kind="danger"
-      explain={explain}
-      onSubmit={({ text }) =>
-        api.post("/payments/{id}/refunds", {
-          path: { id },
-          version,
-          body: {
-            amount: toMinorUnits(text("amount"), currency),
-            reason: text("reason") as keyof typeof reasons,
-          },
-        })
-      }
-    >
-      <p>{t.help}</p>
-      <RefundAmount
-        payment={payment}
-        rest={refundableAmount}
-        failed={failedRefunds.reduce((sum, { amount }) => sum + amount, 0)}
-      />
-      <Select name="reason" label={t.reason} choices={[["", t.choose], ...choices]} />
-    </DialogButton>
+    <>
+      {firstFailed && (
+        <DialogButton
+          title={t.resend}
+          openerKind="primary"
+          explain={explain}
+          onSubmit={() =>
+            post({ amount: failed, reason: firstFailed.reason, resend: true })
+          }
+        >
+          <p>{t.failed(failedSum)}</p>
+          <p>{t.failsAgain}</p>
+        </DialogButton>
+      )}{" "}
+      {rest > 0 && (
+        <DialogButton title={t.refund} kind="danger" explain={explain} onSubmit={refund}>
+          <p>{t.help}</p>
+          {firstFailed && (
+            <div class="alert alert-warning">
+              <p>{t.resendInstead(failedSum)}</p>
+              <CheckField name="isAdditional" label={t.isAdditional} required />
+            </div>
+          )}
+          <RefundAmount payment={payment} rest={rest} failed={failed} />
+          <Select
+            name="reason"
+            label={t.reason}
+            choices={[["", t.choose], ...Object.entries(reasons)]}
+            onChange={() => setOwed(0)}
+          />
+          {owed > 0 && (
+            <CheckField
+              name="reopenInvoice"
+              label={t.reopenInvoice({ sum: formatMoney(owed, currency) })}
+            />
+          )}
+        </DialogButton>
+      )}
+    </>
   );
 }
 

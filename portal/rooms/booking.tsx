@@ -5,6 +5,7 @@ import { api, type Booking, download } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { formatDateTime, formatMoney, formatTime } from "../language/format.ts";
 import { MarkAsRead } from "../notifications/mark-as-read.ts";
+import { FailedRefunds } from "../payments/failed-refunds.tsx";
 import { useIsPaid } from "../payments/use-is-paid.ts";
 import { t as paymentTexts } from "../payments/words.ts";
 import { manages, usePerson, worksIn } from "../shell/person.ts";
@@ -48,6 +49,7 @@ export default function BookingPage({ id }: { id: string }): VNode {
         {(booking) => (
           <Card>
             <MarkAsRead type="booking" ids={[booking.id]} />
+            {booking.amount > 0 && <FailedRefunds subjectId={booking.id} />}
             <FactList
               facts={[
                 [t.status, <BookingStatus key="status" booking={booking} />],

@@ -75,7 +75,18 @@ function listMoneyTasks(figures: Figures, timeZone: string | undefined): Task[] 
   const otherTasks = steps.flatMap(([step, title]) =>
     waitingSteps[step] && title ? { title, path: `/money/${step}` } : [],
   );
-  return [...fees, ...otherTasks].map((task) => ({ ...task, buildingId }));
+  const { failedRefunds = 0, overpaidInvoices = 0 } = money;
+  const refunds = [
+    failedRefunds > 0 && {
+      title: overview.refundsFailed({ count: failedRefunds }),
+      path: "/money",
+    },
+    overpaidInvoices > 0 && {
+      title: overview.invoicesOverpaid({ count: overpaidInvoices }),
+      path: "/money/invoices?status=overpaid",
+    },
+  ].filter((task) => task !== false);
+  return [...refunds, ...fees, ...otherTasks].map((task) => ({ ...task, buildingId }));
 }
 
 /**

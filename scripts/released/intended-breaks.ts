@@ -14,6 +14,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   // Sales and imports of people
   // Jobs
   // Invoices and refunds
+  "A refund asks before it does something unexpected": [],
   // Rooms and posts
   // Files and commands
 };

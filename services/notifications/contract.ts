@@ -115,6 +115,7 @@ export const notifications = defineContract({
     "booking.offered",
     "booking.cancelled",
     "refund.issued",
+    "refund.failed",
     "invoice.overdue",
     "payer_account.reminded",
     "charge_plan.charged",

@@ -7,6 +7,7 @@ import type { Job } from "../../api/api.ts";
 import { useAllPages, useApi } from "../../api/hooks.ts";
 import { formatDay, formatMoney, formatTime } from "../../language/format.ts";
 import { MarkAsRead } from "../../notifications/mark-as-read.ts";
+import { FailedRefunds } from "../../payments/failed-refunds.tsx";
 import { t as paymentTexts } from "../../payments/words.ts";
 import { installed } from "../../shell/services.ts";
 import { WhenLoaded } from "../../ui/loaded.tsx";
@@ -64,6 +65,7 @@ function Details({ job }: { job: Job }): VNode {
   const refund = Math.max(job.refundAmount ?? 0, job.refundedAmount);
   return (
     <>
+      <FailedRefunds subjectId={job.quoteId} />
       <Card>
         <MarkAsRead type="job" ids={[job.id]} />
         <FactList

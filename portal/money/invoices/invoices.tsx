@@ -25,7 +25,8 @@ export default function Invoices(): VNode {
   );
   const month = months.find((value) => value === query.month);
   const status =
-    query.status === "overdue" || query.status === "draft" ? query.status : "unpaid";
+    (["overdue", "overpaid", "draft"] as const).find((name) => name === query.status) ??
+    "unpaid";
 
   function search(event: SubmitEvent): void {
     event.preventDefault();
@@ -119,7 +120,9 @@ function FilteredInvoices({
         issuedFrom: `${daysLater(`${month}-01`, -1)}T00:00:00Z`,
         issuedTo: `${daysLater(firstOfMonth(month, 1), 1)}T00:00:00Z`,
       }
-    : { kind: "invoice", status: status === "unpaid" ? UNPAID_STATUSES : [status] };
+    : status === "overpaid"
+      ? { overpaid: true }
+      : { kind: "invoice", status: status === "unpaid" ? UNPAID_STATUSES : [status] };
   const list = useAllPages("/invoices", { query: { buildingId, ...filter } });
   const data = list.data?.filter(
     ({ issuedAt }) => !month || toLocalDay(issuedAt ?? "", timeZone).startsWith(month),

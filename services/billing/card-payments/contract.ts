@@ -99,7 +99,14 @@ export const paymentEvents = {
           "True if the event that ended the booking or job has already announced this refund.",
       }),
     ),
+    isByBank: Type.Optional(
+      Type.Boolean({
+        description: "True if the refund had failed, and was paid by bank transfer.",
+      }),
+    ),
   }),
+  /** A refund of `amount` has not reached the payer. Each failed attempt is reported. */
+  "refund.failed": event({ ...paymentFields, refundId: Id }),
 };
 
 export const paymentSchemas = {
@@ -182,6 +189,18 @@ export const paymentActions = {
       ),
       reason: RefundReasonSchema,
       note: Type.Optional(text(500)),
+      resend: Type.Optional(
+        Type.Boolean({
+          description:
+            "Needed if a refund of the payment has failed. `true` sends the failed refunds again, up to `amount` and with their own reasons. `false` makes a new refund in addition.",
+        }),
+      ),
+      reopenInvoice: Type.Optional(
+        Type.Boolean({
+          description:
+            "Confirms a refund with the reason `duplicate`, although no second payment is recorded. The invoice is then owed again.",
+        }),
+      ),
     },
     result: RefundSchema,
     rest: creation("/payments/{id}/refunds", "/payments/{paymentId}/refunds"),
@@ -221,6 +240,19 @@ export const paymentActions = {
     params: { id: Id, ...pagingParams },
     result: pageOf(RefundSchema),
     rest: { method: "GET", path: "/payments/{id}/refunds" },
+  }),
+  listFailedRefunds: action({
+    summary:
+      "List the caller's refunds that have failed; managers also see those of their buildings",
+    access: "user",
+    params: {
+      buildingId: Type.Optional(Id),
+      subjectId: Type.Optional(Id),
+      payerId: Type.Optional(Id),
+      ...pagingParams,
+    },
+    result: pageOf(RefundSchema),
+    rest: { method: "GET", path: "/failed-refunds" },
   }),
   receiveStripeWebhook: webhookAction("stripe", "stripe-signature"),
   receiveSandboxWebhook: webhookAction("sandbox", "sandbox-signature"),

@@ -55,6 +55,22 @@ export const RefundNotFailedError = conflict(
   (status: RefundStatus) =>
     `The refund is ${status}; only a failed one is sent again, or paid in another way.`,
 );
+export const FailedRefundUndecidedError = conflict(
+  "FAILED_REFUND_UNDECIDED",
+  (failed: Money) =>
+    `A refund of ${toDecimalString(failed)} ${failed.currency} has failed. Set resend to true to send it again, or to false to make a new refund in addition.`,
+);
+export const ResendTooHighError = conflict(
+  "RESEND_TOO_HIGH",
+  (failed: Money) =>
+    `Refunds of ${toDecimalString(failed)} ${failed.currency} have failed, and no more than that can be sent again.`,
+);
+export const NotPaidTwiceError = conflict(
+  "NOT_PAID_TWICE",
+  (owed: Money) =>
+    `No second payment covers this refund, so ${toDecimalString(owed)} ${owed.currency} of the invoice would be owed again. Choose another reason, or confirm with reopenInvoice.`,
+  (owed) => ({ conflicts: [owed] }),
+);
 
 export const AmountTooSmallError = invalid(
   "AMOUNT_TOO_SMALL",

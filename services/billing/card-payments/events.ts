@@ -96,6 +96,7 @@ export const publishRefunded = (
   tx: Tx<"billing">,
   payment: PaymentDoc,
   { _id, amount, reason, key }: RefundDoc,
+  options: { isByBank?: true } = {},
 ) =>
   tx.publish(
     "refund.issued",
@@ -104,9 +105,21 @@ export const publishRefunded = (
       refundId: _id,
       amount,
       reason,
+      ...options,
       ...(PROMISED_KEY_PREFIXES.some((prefix) => key.startsWith(prefix)) && {
         isPromised: true,
       }),
     },
+    aggregateOf(payment),
+  );
+
+export const publishRefundFailed = (
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+  { _id, amount }: RefundDoc,
+) =>
+  tx.publish(
+    "refund.failed",
+    { ...toPaymentFields(payment), refundId: _id, amount },
     aggregateOf(payment),
   );

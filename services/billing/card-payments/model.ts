@@ -205,6 +205,17 @@ export const newPayment = (
 });
 
 /**
+ * Returns how much of a payment can still be refunded, in minor units. This excludes earlier refunds, and money that
+ * the payer's bank has taken back.
+ */
+export const computeRefundableAmount = ({
+  amount,
+  refundedAmount,
+  returnedAmount = 0,
+}: Pick<PaymentDoc, "amount" | "refundedAmount" | "returnedAmount">): number =>
+  amount - refundedAmount - returnedAmount;
+
+/**
  * Returns whether the actor may see the payment. Payers see their own payments, and managers see those of their
  * buildings. Other staff have no access to financial data.
  */

@@ -7,18 +7,19 @@
 import type { Tx } from "#backbone";
 import { revise } from "#shared/revise";
 import { publishDisputed, publishReturned } from "../card-payments/events.ts";
-import type { Chargeback, PaymentDoc, ProviderAccount } from "../card-payments/model.ts";
+import {
+  type Chargeback,
+  computeRefundableAmount,
+  type PaymentDoc,
+  type ProviderAccount,
+} from "../card-payments/model.ts";
 import type { RemoteDispute } from "../card-payments/provider.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { disputeReserve, fees, receivable, refundsPending } from "../ledger/accounts.ts";
 import { buildCardEntry, getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntries, postEntry } from "../ledger/postings.ts";
 import { recordCardReturn } from "./payer-items.ts";
-import {
-  computeRefundableAmount,
-  OFFSET_KEY_SUFFIX,
-  requestOwedRefund,
-} from "./refund.ts";
+import { OFFSET_KEY_SUFFIX, requestOwedRefund } from "./refund.ts";
 import { savePayment } from "./settle.ts";
 import { offsetUnsentRefunds, sendWaitingRefunds } from "./unpaid-refunds.ts";
 

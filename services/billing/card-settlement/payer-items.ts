@@ -6,7 +6,7 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { toLocalDay } from "../basics/days.ts";
-import type { PaymentDoc } from "../card-payments/model.ts";
+import { computeRefundableAmount, type PaymentDoc } from "../card-payments/model.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { billingSettings, invoices } from "../invoices/repository.ts";
@@ -17,7 +17,7 @@ import { type ItemDoc, newItem } from "../payers/item.ts";
 import { loadAllocations, loadInto, loadItems } from "../payers/load.ts";
 import { loadAccountBookWithInvoice } from "../payers/load-book.ts";
 import { loadInvoiceDebts } from "../payers/provider-invoices.ts";
-import { accounts } from "../payers/repository.ts";
+import { accounts, items } from "../payers/repository.ts";
 import { buildNameAccountJob } from "./name-account.ts";
 
 const loadSettings = (tx: Tx<"billing">, { buildingId }: PaymentDoc) =>
@@ -79,16 +79,45 @@ export async function loadCardItems(
   accountBook: AccountBook,
   paymentId: string,
 ): Promise<{ receipt: ItemDoc | undefined; returns: ItemDoc[] }> {
-  const items = await loadItems(tx, accountBook, { paymentId });
+  const cardItems = await loadItems(tx, accountBook, { paymentId });
   await loadAllocations(
     tx,
     accountBook,
-    items.map(({ _id }) => _id),
+    cardItems.map(({ _id }) => _id),
   );
   return {
-    receipt: items.find(({ side }) => side === "credit"),
-    returns: items.filter(({ side }) => side === "debt"),
+    receipt: cardItems.find(({ side }) => side === "credit"),
+    returns: cardItems.filter(({ side }) => side === "debt"),
   };
+}
+
+/**
+ * Returns how much of a payment can be refunded while its invoice stays paid. That is the part which does not pay the
+ * invoice, plus the payer's other credit, which would take the payment's place.
+ */
+export async function loadSurplus(
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+): Promise<number> {
+  const storedInvoice = await findPaymentInvoice(tx, payment);
+  if (!storedInvoice) return 0;
+  const { book, invoice } = await loadAccountBookWithInvoice(tx, storedInvoice);
+  const { debtIds } = await loadInvoiceDebts(tx, book, invoice);
+  const { receipt } = await loadCardItems(tx, book, payment._id);
+  if (!receipt) return 0;
+  const { _id, accountId, currency } = receipt;
+  const otherCredits = await items(tx)
+    .find({ accountId, currency, side: "credit", open: { $gt: 0 }, _id: { $ne: _id } })
+    .toArray();
+  const credit = otherCredits.reduce((sum, { open }) => sum + open, 0);
+  const allocated = book
+    .listAllocations(_id)
+    .reduce(
+      (sum, { target, amount }) => (debtIds.includes(target.id) ? sum + amount : sum),
+      0,
+    );
+  // The payment is read instead of its receipt, because a background job deducts earlier refunds from the receipt.
+  return Math.max(0, computeRefundableAmount(payment) - allocated + credit);
 }
 
 /**

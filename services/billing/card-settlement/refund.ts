@@ -11,7 +11,12 @@ import {
   PaymentDisputedError,
   RefundTooHighError,
 } from "../card-payments/errors.ts";
-import type { PaymentDoc, RefundDoc, RefundReason } from "../card-payments/model.ts";
+import {
+  computeRefundableAmount,
+  type PaymentDoc,
+  type RefundDoc,
+  type RefundReason,
+} from "../card-payments/model.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
 import { outgoing, receivable, refundsPending } from "../ledger/accounts.ts";
 import { buildCardEntry } from "../ledger/card-entries.ts";
@@ -31,17 +36,6 @@ export interface RefundParams {
   note?: string | undefined;
   decidedAt?: Date | undefined;
 }
-
-/**
- * Returns how much of a payment can still be refunded, in minor units. This excludes earlier refunds, and money that
- * the payer's bank has taken back.
- */
-export const computeRefundableAmount = ({
-  amount,
-  refundedAmount,
-  returnedAmount = 0,
-}: Pick<PaymentDoc, "amount" | "refundedAmount" | "returnedAmount">): number =>
-  amount - refundedAmount - returnedAmount;
 
 /**
  * Returns whether an open dispute is withholding the payment's money, which blocks refunds. If the payer's bank has

@@ -1,7 +1,7 @@
 /** Builds the job that sends a refund, and records the result that the payment provider reports. */
 import type { NewJob, Tx } from "#backbone";
 import { later } from "#backbone/basics";
-import { publishRefunded } from "../card-payments/events.ts";
+import { publishRefunded, publishRefundFailed } from "../card-payments/events.ts";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import { buildJobCause, buildPollJob, PROVIDER_LANE } from "../card-payments/poll-job.ts";
 import type { RefundOutcome } from "../card-payments/provider.ts";
@@ -54,6 +54,7 @@ export async function recordRefundOutcome(
   if (outcome.status === "pending")
     return tx.schedule(buildPollJob(payment, later(tx.now, 3_600_000)));
   if (!hasChanged) return;
+  if (outcome.status === "failed") publishRefundFailed(tx, payment, storedRefund);
   const clearingAccount = getClearingAccount(payment.provider);
   if (outcome.status === "succeeded") {
     const lines = [debit(refundsPending, amount), credit(clearingAccount, amount)];

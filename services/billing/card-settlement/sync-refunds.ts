@@ -1,9 +1,13 @@
 /** Updates billing's refunds of a payment to match the refunds that the payment provider reports. */
 import type { Tx } from "#backbone";
-import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
+import {
+  computeRefundableAmount,
+  type PaymentDoc,
+  type RefundDoc,
+} from "../card-payments/model.ts";
 import { findEarlierRefund, type RemoteRefund } from "../card-payments/provider.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
-import { computeRefundableAmount, recordRefund } from "./refund.ts";
+import { recordRefund } from "./refund.ts";
 import { recordRefundOutcome } from "./settle-refund.ts";
 import { loadUnsentRefunds, splitRefund } from "./unpaid-refunds.ts";
 

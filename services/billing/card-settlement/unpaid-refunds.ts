@@ -3,13 +3,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { save } from "#shared/mongo/save";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
-import { payments, refunds } from "../card-payments/repository.ts";
-import {
-  computeRefundableAmount,
-  isWithheld,
-  type RefundParams,
-  requestRefund,
-} from "./refund.ts";
+import { refunds } from "../card-payments/repository.ts";
 import { buildRefundJob } from "./settle-refund.ts";
 
 /** Loads the refunds that have failed, or that the payment provider has not accepted yet, the largest first. */
@@ -57,53 +51,6 @@ export async function splitRefund(
   };
   await refunds(tx).insertOne(part);
   return part;
-}
-
-const mayRepeatRefund = (payment: PaymentDoc, { reason }: RefundParams): boolean =>
-  reason === "cancellation" || computeRefundableAmount(payment) === 0;
-
-/**
- * Makes a manager's refund. An amount with the reason `cancellation` first counts towards the refunds with that reason
- * that have not reached the payer, and only the excess becomes a new refund. If nothing is left of the payment, that
- * holds for every reason. A failed refund is sent again for the amount. A pending refund keeps its amount, because the
- * payment provider may be sending it at this moment. A manager's own pending refund does not count, so two add up.
- * @returns the new refund, or the earlier refund if there is no excess
- * @throws the errors of `requestRefund`
- */
-export async function requestManualRefund(
-  tx: Tx<"billing">,
-  payment: PaymentDoc,
-  params: RefundParams,
-): Promise<RefundDoc> {
-  const { amount, reason, note } = params;
-  if (!mayRepeatRefund(payment, params) || amount === undefined || isWithheld(payment))
-    return requestRefund(tx, payment, params);
-  const unpaidRefunds = await refunds(tx)
-    .find({
-      paymentId: payment._id,
-      reason,
-      $or: [{ status: "failed" }, { status: "pending", key: { $not: /^manager\// } }],
-    })
-    .toArray();
-  let excess = amount;
-  for (const refund of unpaidRefunds) {
-    const hasFailed = refund.status === "failed";
-    const claimedBefore = hasFailed ? 0 : (refund.claimedAmount ?? 0);
-    const part = Math.min(excess, refund.amount - claimedBefore);
-    if (part <= 0) continue;
-    const pendingRefund = hasFailed ? await splitRefund(tx, refund, part) : refund;
-    if (hasFailed) await tx.reschedule(buildRefundJob(payment, pendingRefund));
-    const claimedRefund = await save(tx, refunds, pendingRefund, {
-      claimedAmount: claimedBefore + part,
-      ...(note && { note }),
-    });
-    excess -= part;
-    if (excess > 0) continue;
-    // The payment gets a new version as after any refund, so that `If-Match` rejects a repeated request.
-    await save(tx, payments, payment, {});
-    return claimedRefund;
-  }
-  return requestRefund(tx, payment, { ...params, amount: excess });
 }
 
 /**

@@ -25,6 +25,11 @@ export const CreditAboveRestError = conflict(
     `A credit note of ${formatMoney(requested)} is above what is left of the invoice: ${formatMoney(rest)}.`,
   (_requested, { amount }) => ({ rest: amount }),
 );
+export const RefundNeededError = conflict(
+  "REFUND_NEEDED",
+  (paymentId: string) =>
+    `A credit note on a job's invoice would give the payer nothing. Refund the payment ${paymentId} instead, which issues the credit note. If the bank has taken the payment back, write the debt off.`,
+);
 export const EmptyInvoiceError = invalid(
   "INVOICE_EMPTY",
   "The lines come to nothing. An invoice is about at least one minor unit of its currency.",

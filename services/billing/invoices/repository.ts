@@ -42,6 +42,10 @@ export async function ensureInvoiceIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, issuedAt: 1 } },
       { key: { buildingId: 1, "period.from": 1, issuedAt: 1 } },
       { key: { buildingId: 1, dueAt: 1 } },
+      {
+        key: { buildingId: 1, credited: 1 },
+        partialFilterExpression: { soldBy: { $exists: true } },
+      },
     ]),
     billingSettings(db).createIndex({ iban: 1 }),
     ensureFileIndexes(db),

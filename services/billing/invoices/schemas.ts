@@ -288,6 +288,12 @@ export const searchParams = {
   ),
   number: Type.Optional(described(line(60), "The whole number, such as ROSE-2026-17.")),
   q: Type.Optional(described(line(100), "A part of the number, or of the buyer's name.")),
+  overpaid: Type.Optional(
+    Type.Boolean({
+      description:
+        "If true, only the invoices of jobs with a credit note whose amount has not been refunded.",
+    }),
+  ),
   issuedFrom: FromTime,
   issuedTo: ToTime,
   dueFrom: FromTime,

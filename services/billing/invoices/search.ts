@@ -14,6 +14,13 @@ const toSubstringRegex = (text: string) => ({
   $options: "i",
 });
 
+/** Matches the overpaid invoices of jobs. What is overpaid of any other invoice becomes the payer's credit at once. */
+export const OVERPAID_FILTER: Filter<InvoiceDoc> = {
+  soldBy: { $exists: true },
+  credited: { $gt: 0 },
+  $expr: { $gt: [{ $add: ["$paid", "$credited"] }, "$total"] },
+};
+
 export const buildSearchFilters = (
   params: Omit<Static<TObject<typeof searchParams>>, "unitId">,
 ): Filter<InvoiceDoc>[] => [
@@ -27,6 +34,7 @@ export const buildSearchFilters = (
   ...filterIfSet(params.q, (q) => ({
     $or: [{ number: toSubstringRegex(q) }, { "buyer.name": toSubstringRegex(q) }],
   })),
+  ...(params.overpaid ? [OVERPAID_FILTER] : []),
   ...filterIfSet(params.issuedFrom, (time) => ({ issuedAt: { $gte: new Date(time) } })),
   ...filterIfSet(params.issuedTo, (time) => ({ issuedAt: { $lt: new Date(time) } })),
   ...filterIfSet(params.dueFrom, (time) => ({ dueAt: { $gte: new Date(time) } })),

@@ -183,6 +183,9 @@ export const AccountStatementSchema = Type.Object({
           "The reason for a correction. It is returned only to managers.",
         ),
       ),
+      failedAmount: Type.Optional(
+        described(Amount, "For a refund, the part that has failed to reach the payer."),
+      ),
       invoiceId: nullable(Id),
       number: nullable(Type.String()),
       text: Type.String({ description: "What the invoice or credit note is for." }),

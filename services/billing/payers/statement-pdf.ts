@@ -64,6 +64,8 @@ export function renderAccount(input: StatementPdfInput): Promise<Buffer> {
           [
             words.kinds[line.kind],
             line.movedOn && formatDay(line.movedOn),
+            line.failedAmount &&
+              words.refundFailed({ sum: formatAmount(line.failedAmount) }),
             line.number,
             line.text,
             line.period &&

@@ -4,6 +4,7 @@ import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import { CHUNK_SIZE } from "#backbone/basics";
 import { toLocalDay } from "../basics/days.ts";
+import { refunds } from "../card-payments/repository.ts";
 import { PeriodBackwardsError } from "../invoices/errors.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
@@ -93,6 +94,12 @@ export async function loadAccountStatement(
   postingsInRange.sort((a, b) => (a.day + a._id < b.day + b._id ? -1 : 1));
   const findDocument = await loadDocumentLookup(db, postingsInRange);
   const reasons = options.withNotes ? await loadReasons(db, account._id) : undefined;
+  const failedRefunds = Map.groupBy(
+    await refunds(db)
+      .find({ status: "failed", buildingId: account.buildingId })
+      .toArray(),
+    ({ _id, splitFrom = _id }) => `refund.accepted/${splitFrom}`,
+  );
   let balance = opening;
   const lines = postingsInRange.map((posting) => {
     const { day, movedOn, cause, amount } = posting;
@@ -102,6 +109,9 @@ export async function loadAccountStatement(
     const corrects = kind === "correction" && findCorrectedKind(posting);
     const note = kind === "correction" && reasons?.get(parseCause(cause).id);
     const document = findDocument(posting);
+    const failedAmount = failedRefunds
+      .get(cause)
+      ?.reduce((sum, refund) => sum + refund.amount, 0);
     balance += amount;
     return {
       day,
@@ -109,6 +119,7 @@ export async function loadAccountStatement(
       kind,
       ...(corrects && { corrects }),
       ...(note && { note }),
+      ...(failedAmount && { failedAmount }),
       invoiceId: document?._id ?? null,
       number: document?.number ?? null,
       text: document?.lines[0]?.text ?? "",

@@ -51,6 +51,12 @@ export const MoneyOverviewSchema = Type.Object({
   openTransfers: Type.Integer({
     description: "Bank transfers that wait for a decision.",
   }),
+  failedRefunds: Type.Optional(
+    Type.Integer({ description: "Refunds that have failed." }),
+  ),
+  overpaidInvoices: Type.Optional(
+    Type.Integer({ description: "Invoices of jobs whose payers are owed a refund." }),
+  ),
   failedPayouts: Type.Optional(
     Type.Integer({
       description:

@@ -63,16 +63,32 @@ export const onPayment = {
       currency,
       subject,
       isPromised = false,
+      isByBank,
     } = event.payload;
-    const variables = { refund: { amount, currency }, paidFor: subject };
+    const variables = {
+      refund: { amount, currency },
+      paidFor: subject,
+      ...(isByBank && { isByBank }),
+    };
     return [
       {
         to: [payerId],
         template: "refund_issued",
-        coveredBy: isPromised && REFUND_NOTICE_TEMPLATES[subject.type],
+        coveredBy: isPromised && !isByBank && REFUND_NOTICE_TEMPLATES[subject.type],
         variables,
         subject: toSubject(paymentId),
       },
+    ];
+  },
+  "refund.failed": async (event, tx) => {
+    const { paymentId, payerId, buildingId, amount, currency, subject } = event.payload;
+    const variables = { refund: { amount, currency }, paidFor: subject };
+    const sharedFields = { variables, subject: toSubject(paymentId) };
+    const managers = await findManagers(tx, buildingId);
+    const payers = [payerId].filter((id) => id && !managers.includes(id));
+    return [
+      { to: payers, template: "refund_failed", ...sharedFields },
+      { to: managers, template: "resident_refund_failed", ...sharedFields },
     ];
   },
   "payment.returned": async (event, tx) => {

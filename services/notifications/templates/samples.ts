@@ -174,6 +174,8 @@ export const SAMPLES: TemplateVariables = {
   payment_succeeded: { paid: { amount: 1250, currency: "EUR" } },
   payment_failed: { asked: { amount: 1250, currency: "EUR" }, reason: "declined" },
   refund_issued: { refund: { amount: 1250, currency: "EUR" } },
+  refund_failed: { refund: { amount: 1250, currency: "EUR" } },
+  resident_refund_failed: { refund: { amount: 1250, currency: "EUR" } },
   invoice_issued: {
     number: "ROSE-2030-17",
     total: { amount: 1250, currency: "EUR" },

@@ -202,7 +202,9 @@ export interface TemplateVariables
   booking_cancelled: Slot & { reason: string | null; refund: Money | null };
   payment_succeeded: { paid: Money; paidFor?: PaidFor };
   payment_failed: { asked: Money; reason: string; paidFor?: PaidFor };
-  refund_issued: { refund: Money; paidFor?: PaidFor };
+  refund_issued: { refund: Money; isByBank?: boolean; paidFor?: PaidFor };
+  refund_failed: { refund: Money; paidFor?: PaidFor };
+  resident_refund_failed: { refund: Money; paidFor?: PaidFor };
   payment_disputed: { disputed: Money; status: string; isInquiry?: boolean };
   payment_returned: { returned: Money; isBounce: boolean; paidFor?: PaidFor };
   resident_payment_returned: { returned: Money; isBounce: boolean; paidFor?: PaidFor };
@@ -291,6 +293,8 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   payment_succeeded: { topic: "payments", channels: CHANNELS },
   payment_failed: { topic: "payments", channels: CHANNELS },
   refund_issued: { topic: "payments", channels: CHANNELS },
+  refund_failed: { topic: "payments", channels: CHANNELS },
+  resident_refund_failed: { topic: "payments", channels: CHANNELS },
   payment_disputed: { topic: "payments", channels: CHANNELS },
   payment_returned: { topic: "payments", channels: CHANNELS },
   resident_payment_returned: { topic: "payments", channels: CHANNELS },

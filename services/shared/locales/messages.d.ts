@@ -448,6 +448,10 @@ export type Messages = {
     "body": (values: { hasReason: string | boolean; reason: string | number }) => string;
   };
   "notifications/refund_issued": {
+    "title": (values: { isByBank: string | boolean; refund: string | number }) => string;
+    "body": (values: { isByBank: string | boolean }) => string;
+  };
+  "notifications/refund_failed": {
     "title": (values: { refund: string | number }) => string;
     "body": string;
   };
@@ -478,6 +482,10 @@ export type Messages = {
   "notifications/resident_payment_returned": {
     "title": (values: { returned: string | number }) => string;
     "body": (values: { isBounce: string | boolean }) => string;
+  };
+  "notifications/resident_refund_failed": {
+    "title": (values: { refund: string | number }) => string;
+    "body": string;
   };
   "notifications/resident_unverified": {
     "title": (values: { hasUnit: string | boolean; unit: string | number; reason: string | boolean }) => string;
@@ -665,6 +673,7 @@ export type Messages = {
     "amount": string;
     "balance": string;
     "broughtForward": string;
+    "refundFailed": (values: { sum: string | number }) => string;
     "owed": string;
     "credit": string;
     "settled": string;

@@ -245,7 +245,11 @@ it.each([
   ["failed", "200 cancellation", ["200 pending", "400 failed"]],
   ["succeeded", "200 cancellation", ["200 pending", "600 succeeded"]],
   ["pending", "200 goodwill", ["200 pending", "600 pending"]],
-  ["failed", "200 error", ["200 pending", "600 failed"]],
+  ["failed", "200 error false", ["200 pending", "600 failed"]],
+  ["failed", "200 cancellation false", ["200 pending", "600 failed"]],
+  ["failed", "800 cancellation", ["200 pending", "600 pending"]],
+  ["failed", "200 error true", ["200 pending", "400 failed"]],
+  ["failed", "all goodwill true", ["600 pending"]],
   ["pending", "all cancellation", ["600 pending", "600 pending"]],
 ])(
   "if a cancellation's refund of €6 is %s, and a manager refunds %s, the refunds are %j",
@@ -255,11 +259,14 @@ it.each([
     await booking.cancel();
     await booking.deliver();
     await refunds(billing.db).updateOne(filter, { $set: { status } });
-    for (const [amount, reason] of requests.split(", ").map((text) => text.split(" ")))
+    for (const [amount, reason, resend] of requests
+      .split(", ")
+      .map((text) => text.split(" ")))
       await asOperator("billing.createRefund", {
         id: booking.id,
         reason,
         ...(amount !== "all" && { amount: Number(amount) }),
+        ...(resend && { resend: resend === "true" }),
       });
     const stored = await refunds(billing.db).find(filter).toArray();
     expect(stored.map(({ amount, status }) => `${amount} ${status}`).sort()).toEqual(
@@ -314,7 +321,6 @@ it.each([
 it.each([
   [600, "cancellation", ["600 pending"]],
   [1_200, "goodwill", ["1200 pending"]],
-  [600, "goodwill", ["600 failed", "600 pending"]],
 ])(
   "if a manager repeats their failed refund of %i cents with the reason %s, the refunds are %j",
   async (amount, reason, expected) => {

@@ -59,6 +59,10 @@ export function paymentRows(till: Till): Record<string, Row> {
     },
     "billing.previewRefund": { gets: MANAGER, asks: idOf(payment(true)) },
     "billing.listRefunds": { gets: PAYER_OR_MANAGER, asks: idOf(payment(true)) },
+    "billing.listFailedRefunds": {
+      gets: { ok: ["managerA", "admin"], others: 404 },
+      asks: ({ buildingId }) => ({ buildingId }),
+    },
     "billing.receiveStripeWebhook": { gets: PUBLIC },
     "billing.receiveSandboxWebhook": { gets: PUBLIC },
     "billing.onboardBuilding": { gets: MANAGER, asks: building },

@@ -272,7 +272,7 @@ describeInChromium("occasional billing tasks", () => {
     expect(await get(`/invoices/${id}`)).toMatchObject({ credited: 2_380, rest: 0 });
   });
 
-  it("the refund dialog proposes no amount while another refund has not reached the payer", async () => {
+  it("a manager gets from the start page to a failed refund, and sends it again", async () => {
     const lines = [{ text: "Second key", unitPrice: 2_500 }];
     const { id } = await create("/invoices", { buildingId, payerId: olga.id, lines });
     await market.ok(200, rest.as(manager).post(`/invoices/${id}/issue`));
@@ -282,9 +282,21 @@ describeInChromium("occasional billing tasks", () => {
       message: "the invoice to be paid",
     });
     await create(`/payments/${paymentId}/refunds`, { amount: 300, reason: "goodwill" });
-    const page = await open(`/invoices/${id}`);
+    const listFailed = async () => (await get("/failed-refunds")).items;
+    await waitFor(async () => (await listFailed()).length > 0, {
+      message: "the refund to fail",
+    });
+    const page = await open("/");
+    await link(page, "1 refund has failed").click();
+    await link(page, /The refund of €3.00 has failed/).click();
     await button(page, "Refund").click();
-    await page.getByText("has not reached the payer yet").waitFor();
+    await page.getByLabel("in addition to the failed one").waitFor();
     expect(await page.getByLabel("Amount").inputValue()).toBe("");
+    await page.keyboard.press("Escape");
+    till.sandbox.book.all.find(({ reference }) => reference === paymentId).keepsRefunds =
+      false;
+    await submit(page, "Send again");
+    await button(page, "Send again").waitFor({ state: "detached" });
+    expect(await get(`/payments/${paymentId}`)).toMatchObject({ refundedAmount: 300 });
   });
 });

@@ -12,6 +12,7 @@ import {
   MAX_POLLS,
 } from "../../../services/billing/card-payments/decisions.ts";
 import {
+  computeRefundableAmount,
   newPayment,
   type PaymentDoc,
 } from "../../../services/billing/card-payments/model.ts";
@@ -21,10 +22,7 @@ import {
   allocateLostAmount,
   listDisputeStatusChanges,
 } from "../../../services/billing/card-settlement/dispute.ts";
-import {
-  computeRefundableAmount,
-  newRefund,
-} from "../../../services/billing/card-settlement/refund.ts";
+import { newRefund } from "../../../services/billing/card-settlement/refund.ts";
 import { findDifferences } from "../../../services/billing/ops/reconcile.ts";
 
 const MINUTE = 60_000;

@@ -3,10 +3,14 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { KeyedQueue } from "#shared/flow/keyed-queue";
 import { findPage } from "#shared/mongo/find-page";
-import { publishCorrection } from "../../basics/audit.ts";
 import { viewRefund } from "../../card-payments/model.ts";
-import { findPayment, payments, refunds } from "../../card-payments/repository.ts";
-import { requestManualRefund } from "../unpaid-refunds.ts";
+import {
+  buildVisibilityFilter,
+  findPayment,
+  payments,
+  refunds,
+} from "../../card-payments/repository.ts";
+import { requestManualRefund } from "../manual-refund.ts";
 
 const paymentQueue = new KeyedQueue();
 
@@ -25,12 +29,9 @@ export const createRefund = implement(
         const payment = await payments(tx).findOne({ _id: id });
         if (!payment) throw new NotFoundError("The payment");
         checkVersion(payment, ifMatch);
-        const refund = await requestManualRefund(tx, payment, { key, ...refundParams });
-        publishCorrection(tx, "payment_refunded", payment, {
-          amount: params.amount ?? refund.amount,
-          currency: refund.currency,
-        });
-        return viewRefund(refund);
+        return viewRefund(
+          await requestManualRefund(tx, payment, { key, ...refundParams }),
+        );
       }),
     );
   },
@@ -41,5 +42,23 @@ export const listRefunds = implement(
   async ({ params, actor, store }) => {
     const { _id: paymentId } = await findPayment(store.db, params.id, actor);
     return findPage(refunds(store.db), { paymentId }, params, viewRefund);
+  },
+);
+
+export const listFailedRefunds = implement(
+  "billing.listFailedRefunds",
+  async ({ params, actor, store: { db } }) => {
+    const { buildingId, subjectId, payerId } = params;
+    const visibilityFilter = buildVisibilityFilter(actor, buildingId);
+    const status = "failed" as const;
+    // A refund does not name its payer. Few refunds have failed at any time, so the search begins with them.
+    const paymentIds = await refunds(db).distinct("paymentId", {
+      status,
+      ...(subjectId && { "subject.id": subjectId }),
+    });
+    const $in = await payments(db).distinct("_id", {
+      $and: [visibilityFilter, { _id: { $in: paymentIds }, ...(payerId && { payerId }) }],
+    });
+    return findPage(refunds(db), { status, paymentId: { $in } }, params, viewRefund);
   },
 );

@@ -57,7 +57,8 @@ export const invoiceLink = implement(
     const invoice = await readInvoice(store.db, params.id);
     if (!invoice) return { token };
     const { number, lines, period, seller, reference } = invoice;
-    const purpose = excerpt(lines.map(({ text }) => text).join("; "), MAX_PURPOSE_LENGTH);
+    const texts = new Set(lines.map(({ text }) => text));
+    const purpose = excerpt([...texts].join("; "), MAX_PURPOSE_LENGTH);
     const { name: payee, iban } = seller;
     const rest = computeOutstanding(invoice);
     return { token, invoice: { number, purpose, period, payee, iban, reference, rest } };

@@ -9,10 +9,12 @@ import {
   CurrencyMissingError,
   PayerUnknownError,
   PeriodBackwardsError,
+  RefundNeededError,
 } from "../../invoices/errors.ts";
 import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import {
   checkReverseCharge,
+  getSourcePaymentId,
   type InvoiceDoc,
   type Line,
   newDraft,
@@ -142,6 +144,9 @@ export const creditInvoice = implement(
   async ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const invoice = await findManagedInvoice(tx, { id: params.id, actor, ifMatch });
+      // A job's invoice belongs to no payer account, which could receive the credit.
+      const paymentId = invoice.soldBy && getSourcePaymentId(invoice);
+      if (paymentId) throw new RefundNeededError(paymentId);
       const [note] = (await issueCredits(tx, [invoice], params)) as [InvoiceDoc];
       const { total: amount, currency } = note;
       publishCorrection(tx, "invoice_credited", invoice, { amount, currency });

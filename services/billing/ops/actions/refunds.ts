@@ -102,7 +102,7 @@ export const settleRefund = implement(
         tx,
         buildCardEntry(payment, `refund.paid_otherwise/${refundId}`, lines),
       );
-      publishRefunded(tx, payment, updatedRefund);
+      publishRefunded(tx, payment, updatedRefund, { isByBank: true });
       const { reason } = params;
       publishIntervention(tx, payment, {
         step: "refund_paid_otherwise",

@@ -3,9 +3,11 @@ import type { Db } from "mongodb";
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { statements, transfers } from "../../bank-files/repository.ts";
+import { refunds } from "../../card-payments/repository.ts";
 import { listPeriods } from "../../house-fees/open-periods.ts";
 import { plans, runs } from "../../house-fees/repository.ts";
 import { invoices } from "../../invoices/repository.ts";
+import { OVERPAID_FILTER } from "../../invoices/search.ts";
 import { type Calendar, toLocalDay } from "../../ledger/calendar.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { countFailedPayouts } from "../../payouts/due.ts";
@@ -93,6 +95,11 @@ export const getOverview = implement(
       currencies,
       uncharged,
       openTransfers,
+      failedRefunds: await refunds(db).countDocuments({ buildingId, status: "failed" }),
+      overpaidInvoices: await invoices(db).countDocuments({
+        buildingId,
+        ...OVERPAID_FILTER,
+      }),
       failedPayouts: await countFailedPayouts(db, buildingId, now),
       draftRuns: draftRunIds.length,
       uploadAgain: statementToReimport !== null,

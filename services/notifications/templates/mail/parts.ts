@@ -77,6 +77,11 @@ const buildInvoiceFacts = ({ invoice, booking, formatDate }: MailContext): Facts
       .join(" – "),
 });
 
+const buildPaymentParts = (_: unknown, context: MailContext): MailParts => ({
+  facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
+  paragraphs: [context.text.body],
+});
+
 /** Returns the payee, IBAN and payment reference for a bank transfer, or undefined if the invoice has no IBAN. */
 const buildBankFacts = ({ invoice }: MailContext): Facts | undefined =>
   invoice?.iban
@@ -288,18 +293,16 @@ export const MAIL_PARTS_BY_TEMPLATE: {
     facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
     paragraphs: [context.text.body, context.sentences.payAgain],
   }),
-  payment_returned: (_, context) => ({
+  payment_returned: buildPaymentParts,
+  resident_payment_returned: buildPaymentParts,
+  refund_issued: ({ isByBank }, context) => ({
     facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
-    paragraphs: [context.text.body],
+    paragraphs: [
+      joinSentences(context.text.body, !isByBank && context.sentences.creditNoteFollows),
+    ],
   }),
-  resident_payment_returned: (_, context) => ({
-    facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
-    paragraphs: [context.text.body],
-  }),
-  refund_issued: (_, context) => ({
-    facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
-    paragraphs: [joinSentences(context.text.body, context.sentences.creditNoteFollows)],
-  }),
+  refund_failed: buildPaymentParts,
+  resident_refund_failed: buildPaymentParts,
   quote_requested: ({ text }, { sentences }) => ({
     paragraphs: [formatQuote(text), sentences.makeOffer],
   }),
