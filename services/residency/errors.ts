@@ -19,6 +19,10 @@ export const CodeUsedUpError = invalid(
   "This code has already been used the maximum number of times. Ask the manager for a new one.",
   at("/code", "can't be used again"),
 );
+export const PersonalCodeError = invalid(
+  "PERSONAL_CODE_OPTIONS",
+  "A personal code works once, with the unit and relation of its contact. Omit `unitIds`, `relation` and `maxUses`.",
+);
 export const TooManyCodesError = rateLimited(
   "TOO_MANY_CODES",
   (retryAfter: number) => `Too many wrong codes. Try again in ${retryAfter} s.`,
@@ -134,6 +138,14 @@ export const ContactExistsError = conflict(
 export const ContactClaimedError = conflict(
   "CONTACT_CLAIMED",
   "This person already has an account with this flat, so no invitation is needed.",
+);
+export const ContactLeftError = conflict(
+  "CONTACT_LEFT",
+  "This person's last day has passed. If it is wrong, correct it first.",
+);
+export const MergeImpossibleError = conflict(
+  "MERGE_IMPOSSIBLE",
+  "The other entry records a sale or a deleted account, which would be lost. Merge in the other direction, or delete the duplicate.",
 );
 export const SuccessorUnclearError = invalid(
   "SUCCESSOR_UNCLEAR",

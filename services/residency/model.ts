@@ -17,7 +17,7 @@ import {
   HoursEmptyError,
   IllegalResidencyStepError,
 } from "./errors.ts";
-import { BuildingSchema, CodeSchema, ResidencySchema, UnitSchema } from "./schemas.ts";
+import { BuildingSchema, ResidencySchema, UnitSchema } from "./schemas.ts";
 import { residencyStates } from "./states.ts";
 import { findLastDay } from "./units/days.ts";
 
@@ -97,6 +97,13 @@ export interface CodeDoc {
    * another.
    */
   relation?: Relation;
+  /** Set for a personal code: the record id of the listed person who may join with it. */
+  recordId?: string;
+  /**
+   * For a unit's code: the people who were listed without an account when it was created. A later difference reveals a
+   * move-out or a sale. Codes from earlier releases don't have the field.
+   */
+  listed?: { recordId: string; hasLeft: boolean }[];
   maxUses: number;
   uses: number;
   expiresAt: Date;
@@ -293,10 +300,6 @@ export const viewUnit = viewOf(UnitSchema, (doc: UnitDoc) => ({
   lastDay: findLastDay(doc),
   share: doc.share ?? null,
   retiredAt: doc.retiredAt?.toISOString() ?? null,
-}));
-export const viewCode = viewOf(CodeSchema, (doc: CodeDoc) => ({
-  relation: doc.relation ?? null,
-  revoked: doc.revokedAt !== null,
 }));
 export const viewResidency = viewOf(
   ResidencySchema,

@@ -1,7 +1,16 @@
 /** Schemas that the residency service uses in parameters, results and events. */
 import Type from "typebox";
 import { BusinessHoursSchema } from "#shared/business-time";
-import { closed, Id, line, nullable, oneOf, resource, Time } from "#shared/fields";
+import {
+  closed,
+  described,
+  Id,
+  line,
+  nullable,
+  oneOf,
+  resource,
+  Time,
+} from "#shared/fields";
 
 export const Name = line(120);
 export const Address = line(300);
@@ -121,6 +130,13 @@ export const UnitSchema = Type.Object({
 export const CodeSchema = Type.Object({
   id: Id,
   unitId: Id,
+  contactId: nullable(
+    described(Id, "The listed person who may join with this personal code."),
+  ),
+  status: described(
+    oneOf("open", "claim_only", "ended"),
+    "`claim_only` means that a manager must confirm whoever uses the code, because of a move-out or a sale.",
+  ),
   relation: nullable(RelationSchema),
   maxUses: Type.Integer(),
   uses: Type.Integer(),

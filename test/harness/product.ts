@@ -236,6 +236,12 @@ export class Rest {
     );
     const claim = { unitId, relation: "tenant", code: body.code };
     const claimResponse = await this.ok(201, this.as(person).post("/residencies", claim));
+    // While a listed person is about to leave, a code only makes a claim.
+    if (claimResponse.body.status === "pending")
+      await this.ok(
+        200,
+        this.as(manager).post(`/residencies/${claimResponse.body.id}/verify`, {}),
+      );
     await this.settled();
     // Polling is needed because another node may have handled the event, while this node still caches the person's old
     // rights.

@@ -346,7 +346,7 @@ it("a user who joins by invitation is welcomed once, and is not asked to claim t
     rest.post("/auth/accept-invitation", { token, password, displayName: "Ida" }),
   );
   expect((await mailbox(email)).map(({ subject }) => subject).sort()).toEqual([
-    "Join Lime",
+    expect.stringMatching(/^Join Lime: /),
     "Welcome to Lime",
   ]);
   const { items } = (

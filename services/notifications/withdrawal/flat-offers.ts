@@ -1,7 +1,6 @@
 /**
  * Withdraws needless offers to join a flat. A user gets such an offer when they verify an e-mail address that is on the
- * flat's contact list. This also happens while they accept an invitation to the same flat, which makes the offer
- * needless.
+ * flat's contact list. The offer becomes needless when they join that flat.
  */
 
 import type { Tx } from "#backbone";

@@ -1,6 +1,6 @@
 /**
  * Draws the PDF with the codes that let residents join their units. Each unit gets its own page, to put into its letter
- * box.
+ * box. The page of a personal code is addressed to its person.
  */
 import { DateTime } from "luxon";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
@@ -11,6 +11,8 @@ import { messages } from "#shared/messages";
 
 export interface SheetPage {
   unitName: string;
+  /** The person to whom a personal code is addressed. */
+  name?: string;
   code: string;
   expiresAt: Date;
 }
@@ -49,7 +51,7 @@ export const drawSheet = (sheet: Sheet): Promise<Buffer> =>
 function drawPage(
   pdf: Pdf,
   sheet: Sheet,
-  { unitName, code, expiresAt }: SheetPage,
+  { unitName, name, code, expiresAt }: SheetPage,
 ): void {
   const texts = messages(sheet.language).codeSheet;
   const expiry = DateTime.fromJSDate(expiresAt, { zone: sheet.timeZone }).setLocale(
@@ -62,7 +64,14 @@ function drawPage(
     .text(sheet.buildingName)
     .text(sheet.address)
     .moveDown(2);
-  pdf.font("bold").fontSize(22).text(unitName).moveDown(0.5);
+  pdf.font("bold").fontSize(22);
+  if (name)
+    pdf
+      .text(name)
+      .fontSize(13)
+      .text(texts.personal({ unit: unitName }));
+  else pdf.text(unitName);
+  pdf.moveDown(0.5);
   pdf.font("regular").fontSize(13).text(texts.intro).moveDown(1.5);
   const { x, y } = pdf;
   drawQr(pdf, buildJoinLink(sheet.home, code), x, y, QR_SIZE);
@@ -82,5 +91,5 @@ function drawPage(
     .fontSize(11)
     .text(texts.until({ day: expiry.toLocaleString(DateTime.DATE_FULL) }))
     .moveDown(0.5);
-  pdf.text(texts.keep);
+  pdf.text(name ? texts.keepPersonal : texts.keep);
 }

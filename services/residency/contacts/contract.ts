@@ -163,7 +163,13 @@ export const contactActions = {
   createCode: action({
     summary: "Create a code that verifies residents of a unit. It can't be shown again",
     access: "manager",
-    params: { id: Id, ...codeParams },
+    params: {
+      id: Id,
+      contactId: Type.Optional(
+        described(Id, "Makes it a personal code, with which this listed person joins."),
+      ),
+      ...codeParams,
+    },
     result: Type.Object({
       id: Id,
       unitId: Id,
@@ -177,11 +183,19 @@ export const contactActions = {
   }),
   createCodeSheet: action({
     summary:
-      "Create new codes for all or some units of a building as a PDF: one page per unit, with a QR code",
+      "Create new codes for the units of a building, or for listed people, as a PDF: one page each, with a QR code",
     access: "manager",
     params: {
       id: Id,
       unitIds: Type.Optional(Type.Array(Id, { minItems: 1, maxItems: 500 })),
+      contactIds: Type.Optional(
+        Type.Array(Id, {
+          minItems: 1,
+          maxItems: 500,
+          description:
+            "Prints personal codes for these listed people, addressed by name, instead of codes for units.",
+        }),
+      ),
       language: Type.Optional(oneOf(...LANGUAGE_CODES)),
       ...codeParams,
     },
@@ -315,6 +329,20 @@ export const contactActions = {
     access: "manager",
     params: byId,
     rest: { method: "DELETE", path: "/contacts/{id}", status: 204 },
+  }),
+  mergeContact: action({
+    summary:
+      "Merge a second entry of the same person into this contact, which keeps its name, relation and days. No balance changes",
+    access: "manager",
+    params: {
+      id: Id,
+      otherId: described(
+        Id,
+        "The id of a residency or another contact of the same unit.",
+      ),
+    },
+    result: ContactSchema,
+    rest: command("/contacts/{id}/merge"),
   }),
   inviteContact: action({
     summary:

@@ -7,6 +7,7 @@ import { loadPlaceNames } from "../buildings/place-names.ts";
 import { buildActiveResidencyKey } from "../model.ts";
 import { buildJoinableContactsFilter, contacts, residencies } from "../repository.ts";
 import type { ContactDoc } from "./contacts.ts";
+import { isUnexpired } from "./invitations.ts";
 
 const JOB_KIND = "offer";
 /** The maximum number of e-mail addresses in one call to the iam service. */
@@ -81,7 +82,10 @@ export async function offerUnitsToUser(
   );
 }
 
-/** Publishes `residency.offered` for each offer, unless the user already lives in that unit or has asked to join it. */
+/**
+ * Publishes `residency.offered` for each offer, unless the user already lives in that unit, has asked to join it, or
+ * has an invitation, which says the same.
+ */
 async function publishOffers(
   tx: Tx<"residency">,
   offers: readonly Offer[],
@@ -101,7 +105,8 @@ async function publishOffers(
   for (const { userId, contact } of offers) {
     const { unitId, buildingId } = contact;
     const { unitName } = getPlaceNames(contact);
-    if (!liveKeys.has(buildActiveResidencyKey(userId, unitId)))
+    const isInvited = contact.invitation && isUnexpired(contact.invitation, tx.now);
+    if (!isInvited && !liveKeys.has(buildActiveResidencyKey(userId, unitId)))
       tx.publish(
         "residency.offered",
         { userId, unitId, unitName, buildingId },

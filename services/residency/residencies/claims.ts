@@ -7,17 +7,17 @@ import type { Tx } from "#backbone";
 import { DAY_MS, earlier, newId } from "#backbone/basics";
 import { canAddWithinLimit } from "#shared/mongo/limits";
 import { loadResidencyView } from "../buildings/place-names.ts";
+import { loadCodeCheck } from "../codes/validity.ts";
 import {
   type ContactDoc,
   contactKey,
   toStay,
   VOUCHED_FILTER,
 } from "../contacts/contacts.ts";
-import { AlreadyClaimedError, TooManyClaimsError } from "../errors.ts";
+import { AlreadyClaimedError, CodeInvalidError, TooManyClaimsError } from "../errors.ts";
 import { publishCreated } from "../events.ts";
 import {
   buildJoinRequest,
-  type CodeDoc,
   checkCode,
   hashCode,
   type Relation,
@@ -26,7 +26,7 @@ import {
 } from "../model.ts";
 import { codes, contacts, residencies, saveResidency } from "../repository.ts";
 import { approveAndSave, lockUnitAndLoadBuilding } from "./admit.ts";
-import { hasEnded, STAY_WITHOUT_DATES } from "./stay.ts";
+import { hasEnded } from "./stay.ts";
 import { scheduleReminder } from "./timers.ts";
 
 interface JoinRequest {
@@ -41,8 +41,9 @@ const EPOCH = new Date(0);
 const DEFAULT_RELATION: Relation = "tenant";
 
 /**
- * Lets the user join the unit with a code. If the code was created before the user was removed from the unit, the
- * request waits for a manager's decision instead.
+ * Lets the user join the unit with a code. A personal code joins its entry on the contact list. If the code may be in
+ * the hands of somebody who has left, or was created before the user was removed from the unit, the request waits for a
+ * manager's decision instead, and the code stays unused.
  * @throws AlreadyClaimedError, CodeInvalidError, CodeExpiredError, CodeUsedUpError
  */
 export async function joinByCode(
@@ -50,42 +51,36 @@ export async function joinByCode(
   { code, ...joinRequest }: JoinRequest & { code: string },
 ) {
   const { userId, unit } = joinRequest;
-  const { existingResidency, requestedResidency } = await prepareJoinRequest(
-    tx,
-    joinRequest,
-  );
+  const request = await prepareJoinRequest(tx, joinRequest);
+  const { existingResidency, requestedResidency } = request;
   if (existingResidency && existingResidency.status !== "pending")
     throw new AlreadyClaimedError();
-  const codeDoc = await consumeCode(
-    tx,
-    unit._id,
-    code,
-    await findLastRemovalTime(tx, userId, unit._id),
+  const codeDoc = checkCode(
+    await codes(tx).findOne({ unitId: unit._id, codeHash: hashCode(code) }),
+    tx.now,
   );
-  if (!codeDoc)
+  const { status, contact } = (await loadCodeCheck(tx, unit, tx.now))(codeDoc);
+  if (status === "ended") throw new CodeInvalidError();
+  const relation = contact
+    ? (contact.relation ?? DEFAULT_RELATION)
+    : (joinRequest.relation ?? codeDoc.relation ?? requestedResidency.relation);
+  if (
+    status === "claim_only" ||
+    codeDoc.createdAt <= (await findLastRemovalTime(tx, userId, unit._id))
+  )
     return loadResidencyView(
       tx,
-      existingResidency ?? (await savePendingRequest(tx, requestedResidency, unit)),
+      existingResidency ??
+        (await savePendingRequest(tx, { ...requestedResidency, relation }, unit)),
     );
-  const relation =
-    joinRequest.relation ??
-    codeDoc.relation ??
-    existingResidency?.relation ??
-    DEFAULT_RELATION;
-  const decision = {
-    method: "code",
-    actorId: userId,
-    relation,
-    stay: STAY_WITHOUT_DATES,
-  } as const;
+  // If two users take the last use at once, their transactions conflict here, and the second user is rejected.
+  await codes(tx).updateOne({ _id: codeDoc._id }, { $inc: { uses: 1 } });
+  if (contact) await contacts(tx).updateOne({ _id: contact._id }, { $set: { userId } });
+  const stay = toStay(contact ?? {});
+  const decision = { method: "code", actorId: userId, relation, stay } as const;
   return loadResidencyView(
     tx,
-    await approveAndSave(tx, {
-      unit,
-      existingResidency,
-      requestedResidency,
-      ...decision,
-    }),
+    await approveAndSave(tx, { unit, ...request, ...decision }),
   );
 }
 
@@ -234,31 +229,11 @@ async function findContact(
   const createdAt = { $gt: await findLastRemovalTime(tx, userId, unit._id) };
   const contact = await contacts(tx).findOne({
     _id: contactKey({ unitId: unit._id, email }),
+    userId: { $in: [null, userId] },
     createdAt,
     ...VOUCHED_FILTER,
   });
   if (!contact) return null;
   const { timeZone } = await lockUnitAndLoadBuilding(tx, unit._id);
   return hasEnded(toStay(contact), timeZone, tx.now) ? null : contact;
-}
-
-/**
- * Counts one use of the code. If two users take the last use at once, their transactions conflict, and the second user
- * is rejected.
- * @returns undefined, without using the code, if the code was created before the user was removed from the unit
- * @throws CodeInvalidError, CodeExpiredError, CodeUsedUpError
- */
-async function consumeCode(
-  tx: Tx<"residency">,
-  unitId: string,
-  code: string,
-  removedAt: Date,
-): Promise<CodeDoc | undefined> {
-  const codeDoc = checkCode(
-    await codes(tx).findOne({ unitId, codeHash: hashCode(code) }),
-    tx.now,
-  );
-  if (codeDoc.createdAt <= removedAt) return undefined;
-  await codes(tx).updateOne({ _id: codeDoc._id }, { $inc: { uses: 1 } });
-  return codeDoc;
 }

@@ -11,7 +11,6 @@ export interface Stay {
   /** The last day, or null if no end is planned. */
   to: string | null;
 }
-export const STAY_WITHOUT_DATES: Stay = { from: null, to: null };
 
 const parseDay = (day: string, timeZone: string): DateTime =>
   DateTime.fromISO(day, { zone: timeZone }).startOf("day");

@@ -6,6 +6,8 @@ export type Messages = {
     "orType": (values: { address: string | number }) => string;
     "until": (values: { day: string | number }) => string;
     "keep": string;
+    "personal": (values: { unit: string | number }) => string;
+    "keepPersonal": string;
   };
   "danger/electricity": {
     "name": string;
@@ -328,7 +330,7 @@ export type Messages = {
     "body": (values: { text: string | number }) => string;
   };
   "notifications/invitation": {
-    "title": (values: { building: string | number }) => string;
+    "title": (values: { building: string | number; unit: string | number }) => string;
     "body": (values: { building: string | number; unit: string | number; expiresAt: string | number; link: string | number }) => string;
   };
   "notifications/invoice_issued": {

@@ -187,13 +187,13 @@ describe("returning former residents", () => {
     },
   );
 
-  it("a resident who moved out voluntarily can return with the old code", async () => {
+  it("a resident who moved out voluntarily only makes a claim with the old code", async () => {
     const person = await rest.newPerson(admin, "Returning");
     const unit = await newUnit("returning");
     const code = await reusableCode(unit);
     const { id } = await claim(person, unit, code);
     await rest.ok(200, rest.as(person).post(`/residencies/${id}/end`));
-    expect((await claim(person, unit, code)).status).toBe("verified");
+    expect((await claim(person, unit, code)).status).toBe("pending");
   });
 });
 

@@ -92,6 +92,13 @@ export const residencyRows: Record<string, Row> = {
     asks: idOf(contact, () => ({ name: "Ann" })),
   },
   "residency.deleteContact": { gets: MANAGER, asks: idOf(contact) },
+  "residency.mergeContact": {
+    gets: MANAGER,
+    asks: async (house) => ({
+      id: (await contact(house)).id,
+      otherId: (await contact(house)).id,
+    }),
+  },
   "residency.inviteContact": { gets: MANAGER, asks: idOf(contact) },
   "residency.inviteAll": { gets: MANAGER, asks: building },
   "residency.createCodeSheet": {

@@ -136,7 +136,11 @@ export async function setUpBillingWithResidency() {
       const user = newUser();
       users.set(user.userId, { displayName, email });
       const { code } = await records("createCode", { id: unitId });
-      return callResidencyAs(user)("claim", { unitId, code, relation });
+      const claim = await callResidencyAs(user)("claim", { unitId, code, relation });
+      // While a listed person is about to leave, a code only makes a claim.
+      return claim.status === "pending"
+        ? records("verifyResidency", { id: claim.id })
+        : claim;
     },
     /** Advances the clock to noon of `day`, unless that time has passed. */
     travelTo: (day) =>

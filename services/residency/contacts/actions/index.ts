@@ -9,5 +9,6 @@ export * from "./list-contacts.ts";
 export * from "./list-offers.ts";
 export * from "./listed-as.ts";
 export * from "./lookups.ts";
+export * from "./merge-contact.ts";
 export * from "./show-invitation.ts";
 export * from "./update-contact.ts";
