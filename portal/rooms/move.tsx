@@ -2,13 +2,13 @@
 import type { VNode } from "preact";
 import type { Booking } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { usePerson } from "../shell/person.ts";
+import { usePerson, worksIn } from "../shell/person.ts";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { Calendar } from "./calendar.tsx";
 import { restrictToLength } from "./days.ts";
 import { formatTimeRange } from "./parts.tsx";
-import { t } from "./words.ts";
+import { explain, t } from "./words.ts";
 
 export default function MoveBooking({ id }: { id: string }): VNode {
   const { me } = usePerson();
@@ -16,7 +16,7 @@ export default function MoveBooking({ id }: { id: string }): VNode {
     <Page title={t.move} back={`/app/bookings/${id}`}>
       <WhenLoaded query={useApi("/bookings/{id}", { path: { id } })}>
         {(booking) =>
-          booking.userId === me.id && booking.paymentId !== null ? (
+          !worksIn(me, booking.buildingId) && booking.paymentId !== null ? (
             <NewTimeIfRefundable booking={booking} />
           ) : (
             <NewTime booking={booking} />
@@ -27,17 +27,14 @@ export default function MoveBooking({ id }: { id: string }): VNode {
   );
 }
 
-/**
- * Lets the user move a paid booking only while cancelling would still give the highest refund. Otherwise, they could
- * regain an expired refund by moving the booking to a later time and then cancelling it.
- */
+/** Says at once if the server would reject the move of a paid booking, so that the user doesn't choose a time in vain. */
 function NewTimeIfRefundable({ booking }: { booking: Booking }): VNode {
   const { id, cancellation } = booking;
   return (
     <WhenLoaded query={useApi("/bookings/{id}/cancellation-preview", { path: { id } })}>
       {({ refundPercent }) =>
         cancellation.some((tier) => tier.refundPercent > refundPercent) ? (
-          <p class="alert alert-warning">{t.moveByStaff}</p>
+          <p class="alert alert-warning">{explain.MOVE_TOO_LATE}</p>
         ) : (
           <NewTime booking={booking} />
         )

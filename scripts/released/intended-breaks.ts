@@ -17,6 +17,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   // Invoices and refunds
   "A refund asks before it does something unexpected": [],
   // Rooms and posts
+  "Only staff move a paid booking after its refund deadline": [],
   // Files and commands
 };
 

@@ -179,6 +179,10 @@ export const MoveChangesPriceError = conflict(
   "MOVE_CHANGES_PRICE",
   "The new time has a different price. Cancel this booking and create a new one.",
 );
+export const MoveTooLateError = conflict(
+  "MOVE_TOO_LATE",
+  "The time for the highest refund has passed, so only the building's staff can move this paid booking.",
+);
 export const CheckInNotNeededError = conflict(
   "CHECK_IN_NOT_NEEDED",
   "This resource does not require a check-in.",

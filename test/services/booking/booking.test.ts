@@ -80,6 +80,47 @@ it("confirms a booking when it is paid", async () => {
   });
 });
 
+describe("moving a booking that begins in three days", () => {
+  const expired = [{ hoursBefore: 240, refundPercent: 100 }];
+  const halved = [...expired, { hoursBefore: 0, refundPercent: 50 }];
+  async function prepareMove(price, cancellation) {
+    const hour = await openRoom(newId(), price, { cancellation });
+    const { id } = await asAnn("booking.create", hour);
+    const subject = { type: "booking", id };
+    const payment = { subject, payerId: ann.userId, buildingId, amount: price };
+    if (price > 0)
+      await booking.deliver(
+        "payment.succeeded",
+        paymentSucceeded({ ...payment, currency: "EUR" }),
+      );
+    const postpone = (time) => new Date(Date.parse(time) + 20 * DAY_MS).toISOString();
+    return { id, from: postpone(hour.from), to: postpone(hour.to) };
+  }
+
+  it.each([
+    [0, expired],
+    [600, halved],
+  ])("a resident can't raise a refund of %i by a move", async (refundAmount, tiers) => {
+    const move = await prepareMove(1_200, tiers);
+    await expect(asAnn("booking.move", move)).rejects.toMatchObject({
+      code: "MOVE_TOO_LATE",
+    });
+    expect(await asAnn("booking.cancel", { id: move.id })).toMatchObject({
+      refundAmount,
+    });
+  });
+
+  it.each([
+    ["staff move it after the deadline", manager, 1_200, expired],
+    ["it costs nothing", ann, 0, expired],
+    ["the deadline is ahead", ann, 1_200, [{ hoursBefore: 24, refundPercent: 80 }]],
+    ["the room never refunds", ann, 1_200, []],
+  ])("the booking moves if %s", async (_, actor, price, tiers) => {
+    const move = await prepareMove(price, tiers);
+    expect(await booking.as(actor)("booking.move", move)).toMatchObject(move);
+  });
+});
+
 it("an unpaid booking expires, with the reason in the reader's language", async () => {
   const { id } = await asAnn("booking.create", await openRoom("Court", 1_200));
   await booking.clock.advance(DAY_MS);
