@@ -35,7 +35,7 @@ export default function Profile(): VNode {
         displayName: text("displayName"),
         phone: optional("phone")?.replace(/[\s()/-]/g, "") ?? null,
         // Don't send an unchanged language, so that a stored locale with a region, such as de-AT, is kept.
-        locale: chosenLanguage === language() ? undefined : chosenLanguage,
+        ...(chosenLanguage !== language() && { locale: chosenLanguage }),
       },
     });
   }

@@ -8,8 +8,6 @@ import { ApiError } from "../api/problem.ts";
 import { formatDay } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { isUserTyping } from "./keep-focus.ts";
-import { InputError } from "./problem.tsx";
-import { errorMessages } from "./words.ts";
 
 const t = texts("ui/invalid");
 
@@ -77,18 +75,21 @@ export function useFieldError() {
   return { onInvalidCapture, errorId: error && id, message };
 }
 
-/**
- * Marks the fields that the server has rejected.
- * @returns the error to show for the whole form. It has no English details if the fields' own messages explain it
- */
-export function markRejectedFields(form: HTMLFormElement, error: unknown): unknown {
-  if (!(error instanceof ApiError) || error.errors.length === 0) return error;
-  const controls = error.errors.map(({ path }) =>
-    form.elements.namedItem(path.split("/").at(-1) ?? ""),
-  );
-  const fields = controls.filter(
-    (control) => control instanceof HTMLElement,
-  ) as HTMLInputElement[];
+/** Empties the required fields that have only spaces, which the browser accepts, and returns whether there were any. */
+export function clearBlankFields(form: HTMLFormElement): boolean {
+  const blankFields = [
+    ...form.querySelectorAll<HTMLInputElement>(":required:enabled:not([type=password])"),
+  ].filter(({ value }) => /^\s+$/.test(value));
+  for (const field of blankFields) field.value = "";
+  return blankFields.length > 0;
+}
+
+/** Marks the fields that the server has rejected. */
+export function markRejectedFields(form: HTMLFormElement, error: unknown): void {
+  if (!(error instanceof ApiError)) return;
+  const fields = error.errors
+    .map(({ path }) => form.elements.namedItem(path.split("/").at(-1) ?? ""))
+    .filter((control) => control instanceof HTMLElement) as HTMLInputElement[];
   // Other codes, such as `EMAIL_TAKEN`, reject a value whose format is right.
   const explain = (field: HTMLInputElement): string | undefined =>
     error.code === "INVALID_INPUT" ? describeFormat(field) : undefined;
@@ -97,7 +98,4 @@ export function markRejectedFields(form: HTMLFormElement, error: unknown): unkno
       new CustomEvent("invalid", { detail: explain(field) ?? t.other }),
     );
   if (!isUserTyping()) fields[0]?.focus();
-  return fields.length === controls.length && fields.every(explain)
-    ? new InputError(errorMessages[400])
-    : error;
 }

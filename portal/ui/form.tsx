@@ -6,7 +6,7 @@ import { type ButtonKind, Spinner } from "./button.tsx";
 import { dropDraft } from "./drafts.ts";
 import { ConflictNotice, RestoredNotice } from "./edit-notices.tsx";
 import { type Edits, findConflicts } from "./edits.ts";
-import { markRejectedFields } from "./field-error.tsx";
+import { clearBlankFields, markRejectedFields } from "./field-error.tsx";
 import { readFormData } from "./number-field.tsx";
 import { sendInTurn } from "./open-drafts.ts";
 import { ErrorAlert, type Explanations } from "./problem.tsx";
@@ -92,7 +92,8 @@ export function Form(props: FormProps): VNode {
     try {
       await latestProps.current.onSubmit(values);
     } catch (error) {
-      throw markRejectedFields(form, error);
+      markRejectedFields(form, error);
+      throw error;
     }
   }
 
@@ -101,6 +102,7 @@ export function Form(props: FormProps): VNode {
     // A dialog's form can be nested in another form, which must not be submitted too.
     event.stopPropagation();
     const form = event.currentTarget as HTMLFormElement;
+    if (clearBlankFields(form) && !form.reportValidity()) return;
     let submittedEdits: Edits | undefined;
     async function send(isAfterSuccess = false): Promise<void> {
       if (isAfterSuccess && !(await hasUnsentEdits(form))) return;

@@ -285,6 +285,7 @@ export const booking = defineContract({
       params: {
         id: Id,
         ...optionalRules,
+        description: Type.Optional(nullable(rules.description)),
         status: Type.Optional(ResourceStatusSchema),
         affected: Type.Optional(AffectedSchema),
         reason: Type.Optional(Reason),

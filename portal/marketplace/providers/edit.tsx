@@ -88,7 +88,7 @@ function ProfileForm({ provider }: { provider: Provider | undefined }): VNode {
           initial={provider?.description}
           rows={3}
           maxLength={2_000}
-          optional={!provider?.description}
+          optional
         />
         <fieldset class="mb-3">
           <legend class="h5">{t.trades}</legend>

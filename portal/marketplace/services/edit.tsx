@@ -148,7 +148,7 @@ function ServiceForm({
           label={t.area}
           initial={listing?.area}
           maxLength={200}
-          optional={!listing?.area}
+          optional
         />
         <Select
           name="policy"

@@ -16,6 +16,7 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Badge, type Tone } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
+import { errorMessages } from "../../ui/words.ts";
 import { firstOfMonth, formatPeriodName } from "../calendar.ts";
 import { FlatLinks } from "../flats.tsx";
 import { t as moneyTexts } from "../words.ts";
@@ -238,7 +239,11 @@ function Status({ fee }: { fee: Fee }): VNode {
   return (
     <>
       <Badge tone={tone}>{text}</Badge>
-      {refusal && <div>{reasons[refusal.code] ?? refusal.message}</div>}
+      {refusal && (
+        <div>
+          {reasons[refusal.code] ?? errorMessages[refusal.code] ?? errorMessages[409]}
+        </div>
+      )}
       {unitsWithoutPayer.length > 0 && (
         <div>
           {feeTexts.withoutPayer}{" "}

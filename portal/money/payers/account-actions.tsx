@@ -36,7 +36,7 @@ export function AccountActions({ account }: { account: PayerAccount }): VNode {
             body: {
               name: text("name"),
               address: text("address"),
-              email: account.payerId ? undefined : (optional("email") ?? null),
+              ...(!account.payerId && { email: optional("email") }),
               ibans: text("ibans")
                 .split(/[\n,;]/)
                 .map((iban) => iban.trim())

@@ -9,7 +9,8 @@ import { findVisible, LISTING, listings, loadForChange } from "../repository.ts"
 
 export const updateListing = implement("marketplace.updateListing", async (context) => {
   const { params, actor, ifMatch, store, call } = context;
-  const { id, ...changes } = params;
+  const { id, area, ...fields } = params;
+  const changes = { ...fields, ...(area !== undefined && { area: area ?? "" }) };
   const storedListing = await findVisible(store.db, LISTING, id, (listing) =>
     canSee(listing, actor),
   );

@@ -5,7 +5,11 @@ import { changeProvider } from "../providers/change.ts";
 import { changeProfile, checkOwner, submitForReview } from "../providers/model.ts";
 
 export const updateProvider = implement("marketplace.updateProvider", async (context) => {
-  const { id: _, ...changes } = context.params;
+  const { id: _, description, ...fields } = context.params;
+  const changes = {
+    ...fields,
+    ...(description !== undefined && { description: description ?? "" }),
+  };
   if (changes.phone) await checkPhone(changes.phone);
   return changeProvider(context, (provider, now) => {
     checkOwner(provider, context.actor);

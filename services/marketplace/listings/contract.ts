@@ -2,7 +2,7 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
-import { byId, command, creation, Id, oneOf } from "#shared/fields";
+import { byId, command, creation, Id, nullable, oneOf } from "#shared/fields";
 import { defineLinkDownload, FileName, Sha256 } from "#shared/files/file-links";
 import { MAX_BYTES } from "../documents/schemas.ts";
 import {
@@ -157,7 +157,12 @@ export const listingActions = {
   updateListing: action({
     summary: "Change, publish, pause or close a listing; agreed jobs continue",
     access: "user",
-    params: { id: Id, ...optionalFields, status: Type.Optional(ListingStatusSchema) },
+    params: {
+      id: Id,
+      ...optionalFields,
+      area: Type.Optional(nullable(offeringFields.area)),
+      status: Type.Optional(ListingStatusSchema),
+    },
     result: ListingSchema,
     rest: { method: "PATCH", path: "/listings/{id}" },
   }),

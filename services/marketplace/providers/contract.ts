@@ -177,7 +177,11 @@ export const providerActions = {
     summary:
       "Change the caller's profile. The provider leaves buildings that are removed from it immediately",
     access: "user",
-    params: { id: Id, ...optionalFields },
+    params: {
+      id: Id,
+      ...optionalFields,
+      description: Type.Optional(nullable(profileFields.description)),
+    },
     result: ProviderSchema,
     rest: { method: "PATCH", path: "/providers/{id}" },
   }),

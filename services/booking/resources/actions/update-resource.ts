@@ -13,7 +13,11 @@ import { applyResourceChanges } from "../resource.ts";
 
 export const updateResource = implement("booking.updateResource", async (context) => {
   const { params, actor, ifMatch, store, now } = context;
-  const { id, affected, reason, ...changes } = params;
+  const { id, affected, reason, description, ...fields } = params;
+  const changes = {
+    ...fields,
+    ...(description !== undefined && { description: description ?? "" }),
+  };
   if (changes.price) requireBilling(context.registry, "A price");
   if (affected === undefined) {
     const current = await resources(store.db).findOne({ _id: id });
