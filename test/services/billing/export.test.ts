@@ -1,4 +1,4 @@
-/** Tests which details of a bank transfer are in the export of a payer's data. */
+/** Tests which details of a bank transfer a payer sees, on her account and in the export of her data. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ANN, BOB, entry, message } from "../../support/bank-files.ts";
@@ -7,7 +7,7 @@ import { setUpBilling } from "../../support/services/billing.ts";
 
 const billing = await setUpBilling();
 
-it("a payer's export has the text and IBAN of her own transfers, but only her amount and day of shared ones and a relative's", async () => {
+it("a payer's export has the text and IBAN of her own transfers, but only her amount and day of shared ones and a relative's, whose IBAN no route shows her", async () => {
   const { id, iban, asManager, charge, upload } = await billing.openHouse();
   const userId = newId();
   billing.users.set(userId, { displayName: "Ann Oak", email: null });
@@ -40,6 +40,14 @@ it("a payer's export has the text and IBAN of her own transfers, but only her am
   const { transfers, accounts } = await billing.call("billing.exportPerson", { userId });
   const account = await asManager("billing.getPayerAccount", { id: accountId });
   expect([account.ibans, accounts[0].ibans]).toEqual([[ANN, BOB], [ANN]]);
+  const asPayer = billing.as({ userId, sessionId: newId(), roles: [], memberships: [] });
+  const { items } = await asPayer("billing.listOwnPayerAccounts", {});
+  const ownAccount = await asPayer("billing.getPayerAccount", { id: accountId });
+  expect([items[0].ibans, ownAccount.ibans]).toEqual([[ANN], [ANN]]);
+  for (const action of ["getAccountStatement", "listAccountItems", "listAllocations"])
+    expect(
+      JSON.stringify(await asPayer(`billing.${action}`, { id: accountId })),
+    ).not.toContain(BOB);
   expect(transfers).toEqual([
     { ...share, amount: 1_000, name: "OAK, ANN MARIA", iban: ANN, text: "My fee" },
     { ...share, amount: 2_000 },

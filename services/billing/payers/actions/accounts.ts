@@ -2,6 +2,7 @@ import type { Db, Filter } from "mongodb";
 import type { Call } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import type { PageRequest } from "#backbone/contracts";
+import { type Actor, isManagerOf } from "#shared/actor";
 import type { ParamsOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
@@ -26,11 +27,30 @@ import { NameMissingError, SameAccountError } from "../errors.ts";
 import { findOrOpenAccount, loadPayers } from "../find.ts";
 import { saveAccountBook, toReplaceOperation } from "../load.ts";
 import { linkToUser, mergeAccounts } from "../merge.ts";
+import { loadOwnTransfers } from "../own-transfers.ts";
 import { accounts, findAccount, findManagedAccount } from "../repository.ts";
 
-async function loadAccountPage(db: Db, filter: Filter<AccountDoc>, request: PageRequest) {
+/** A payer doesn't see the IBANs of people who have paid for her. A manager sees all. */
+async function hideForeignIbans(
+  db: Db,
+  account: AccountDoc,
+  actor: Actor,
+): Promise<AccountDoc> {
+  if (isManagerOf(actor, account.buildingId)) return account;
+  return (await loadOwnTransfers(db, [account])).accounts[0] as AccountDoc;
+}
+
+async function loadAccountPage(
+  db: Db,
+  filter: Filter<AccountDoc>,
+  request: PageRequest,
+  actor: Actor,
+) {
   const page = await findPage(accounts(db), filter, request, (account) => account);
-  return { ...page, items: await viewAccounts({ db }, page.items) };
+  const shownAccounts = [];
+  for (const account of page.items)
+    shownAccounts.push(await hideForeignIbans(db, account, actor));
+  return { ...page, items: await viewAccounts({ db }, shownAccounts) };
 }
 
 async function buildAccountFilter(
@@ -57,7 +77,7 @@ export const listPayerAccounts = implement(
   async ({ params, actor, store }) => {
     checkManages(actor, params.id);
     return readSnapshot(store.db, async (db) =>
-      loadAccountPage(db, await buildAccountFilter(db, params), params),
+      loadAccountPage(db, await buildAccountFilter(db, params), params, actor),
     );
   },
 );
@@ -66,16 +86,17 @@ export const listOwnPayerAccounts = implement(
   "billing.listOwnPayerAccounts",
   ({ params, actor, store }) =>
     readSnapshot(store.db, (db) =>
-      loadAccountPage(db, { payerId: actor.userId }, params),
+      loadAccountPage(db, { payerId: actor.userId }, params, actor),
     ),
 );
 
 export const getPayerAccount = implement(
   "billing.getPayerAccount",
   ({ params, actor, store }) =>
-    readSnapshot(store.db, async (db) =>
-      viewAccount({ db }, await findAccount(db, params.id, actor)),
-    ),
+    readSnapshot(store.db, async (db) => {
+      const account = await findAccount(db, params.id, actor);
+      return viewAccount({ db }, await hideForeignIbans(db, account, actor));
+    }),
 );
 
 /**

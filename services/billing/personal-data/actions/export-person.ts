@@ -7,10 +7,10 @@ import { connectedAccounts } from "../../connected-accounts/repository.ts";
 import { buildOwnInvoicesFilter, invoices } from "../../invoices/repository.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { viewAccounts } from "../../payers/balances.ts";
+import { loadOwnTransfers } from "../../payers/own-transfers.ts";
 import { accounts as payerAccounts } from "../../payers/repository.ts";
 import { viewEarning } from "../../payouts/model.ts";
 import { earnings, payoutAccounts } from "../../payouts/repository.ts";
-import { loadOwnTransfers } from "../own-transfers.ts";
 
 export const exportPerson = implement(
   "billing.exportPerson",
@@ -34,22 +34,19 @@ export const exportPerson = implement(
     const ownConnectedAccounts = await connectedAccounts(db)
       .find({ _id: userId })
       .toArray();
-    const [ownAccounts, accountViews] = await readSnapshot(db, async (db) => {
+    const [transfers, accounts] = await readSnapshot(db, async (db) => {
       const docs = await payerAccounts(db).find({ payerId: userId }, options).toArray();
-      return [docs, await viewAccounts({ db }, docs)] as const;
+      const own = await loadOwnTransfers(db, docs);
+      return [own.transfers, await viewAccounts({ db }, own.accounts)] as const;
     });
     const rejectedAccounts = await payerAccounts(db)
       .find({ rejectedIds: userId })
       .toArray();
-    const { transfers, foreignIbans } = await loadOwnTransfers(db, ownAccounts);
     return {
       payments: userPayments.map(viewPayment),
       refunds: userRefunds.map(viewRefund),
       invoices: userInvoices.map(viewInvoice),
-      accounts: accountViews.map((account) => ({
-        ...account,
-        ibans: account.ibans.filter((iban) => !foreignIbans.has(iban)),
-      })),
+      accounts,
       transfers,
       rejectedLinks: rejectedAccounts.map(({ _id, buildingId }) => ({
         buildingId,

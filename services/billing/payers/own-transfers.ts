@@ -1,17 +1,17 @@
-/** Lists the bank transfers on a person's payer accounts, for the export of their data. */
+/** Decides what a payer may see of the bank transfers on their accounts, and of the IBANs learned from them. */
 import type { Db } from "mongodb";
 import type { TransferDoc } from "../bank-files/model.ts";
 import { transfers } from "../bank-files/repository.ts";
-import type { AccountDoc } from "../payers/account.ts";
-import { toSignedAmount } from "../payers/item.ts";
-import { splitName } from "../payers/name-words.ts";
-import { items } from "../payers/repository.ts";
+import type { AccountDoc } from "./account.ts";
+import { toSignedAmount } from "./item.ts";
+import { splitName } from "./name-words.ts";
+import { items } from "./repository.ts";
 
 /**
  * Whether the sender's name has the payer's first and last name. A surname alone is not enough, because the sender may
  * be a relative.
  */
-export function isSentBy(senderName: string | null, payerName: string): boolean {
+function isSentBy(senderName: string | null, payerName: string): boolean {
   const senderWords = splitName(senderName ?? "");
   const [first = "", ...rest] = splitName(payerName);
   const last = rest.at(-1);
@@ -23,12 +23,12 @@ export function isSentBy(senderName: string | null, payerName: string): boolean 
 
 /**
  * Of a transfer that somebody else has sent, or that pays for others too, only the person's amount and day are listed.
- * `foreignIbans` are the IBANs that the accounts have learned only from other people's transfers.
+ * `accounts` are the given ones, without the IBANs that they have learned only from other people's transfers.
  */
 export async function loadOwnTransfers(
   db: Db,
   accounts: readonly AccountDoc[],
-): Promise<{ transfers: object[]; foreignIbans: Set<string> }> {
+): Promise<{ transfers: object[]; accounts: AccountDoc[] }> {
   const accountIds = accounts.map(({ _id }) => _id);
   const ownItems = await items(db)
     .find(
@@ -60,5 +60,12 @@ export async function loadOwnTransfers(
     currency: item.currency,
     ...details.get(item.transferId ?? ""),
   }));
-  return { transfers: views, foreignIbans: learnedIbans.difference(ownIbans) };
+  const foreignIbans = learnedIbans.difference(ownIbans);
+  return {
+    transfers: views,
+    accounts: accounts.map((account) => ({
+      ...account,
+      ibans: account.ibans.filter((iban) => !foreignIbans.has(iban)),
+    })),
+  };
 }
