@@ -36,7 +36,10 @@ export const exportPerson = implement(
         viewResidency(residency, getPlaceNames(residency)),
       ),
       contacts: userContacts.map((contact) =>
-        viewContact(contact, getPlaceNames(contact)),
+        viewContact(
+          { ...contact, email: email ?? contact.email },
+          getPlaceNames(contact),
+        ),
       ),
     };
   },

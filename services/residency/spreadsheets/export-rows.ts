@@ -56,7 +56,7 @@ export interface Occupant {
 
 /**
  * Merges a unit's contacts and residencies into one list of people. For a person who has both, the name and phone
- * number come from the contact, and the relation and dates from the residency.
+ * number come from the contact, the e-mail address from the account, and the relation and dates from the residency.
  */
 export function mergePeople(
   entries: readonly ContactDoc[],
@@ -72,7 +72,7 @@ export function mergePeople(
         (contact.email !== null && contact.email === account?.email),
     );
     const name = entry?.name ?? account?.displayName;
-    const email = entry?.email ?? account?.email;
+    const email = account?.email ?? entry?.email;
     return {
       entry,
       residency,

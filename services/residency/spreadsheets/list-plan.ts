@@ -50,6 +50,7 @@ import {
   reconcileShareFactor,
 } from "./list-shares.ts";
 import { type JoinedResident, type StayPlan, StayPlanner } from "./list-stays.ts";
+import { createAddressMapper } from "./listed-address.ts";
 
 export interface BuildingState {
   buildingId: string;
@@ -131,6 +132,7 @@ function planRows(
   const skippedItems: LeftOut[] = [];
   const people = new ContactPlanner(building, options, skippedItems);
   const stays = new StayPlanner(building.joined, options.today, skippedItems);
+  const toListedAddress = createAddressMapper(building.people, building.joined);
   const errors: FieldError[] = [];
   const listedResidents = new Set<JoinedResident | undefined>();
   const newOwners: OwnerRow[] = [];
@@ -152,7 +154,11 @@ function planRows(
     if (rowErrors.length > 0 || !parsedUnit) continue;
     const { _id: unitId } = units.put(parsedUnit);
     if (Object.keys(person).length === 0) continue;
-    const rowPerson = people.dropSharedAddress(row, unitId, person);
+    const rowPerson = people.dropSharedAddress(
+      row,
+      unitId,
+      toListedAddress(unitId, person),
+    );
     const isListed = people.has(unitId, rowPerson);
     const previousContact = people.put(row, unitId, rowPerson);
     const resident = stays.put(row, unitId, rowPerson, previousContact);
