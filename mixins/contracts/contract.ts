@@ -71,12 +71,15 @@ export interface Personal {
   readonly alsoOf?: readonly string[];
   /** The replacement value for each personal field, such as `{ email: "" }`. The values must match the event's schema. */
   readonly blank: Readonly<Record<string, unknown>>;
+  /** If true, operators always see the replacement values, as is right for a private message. Handlers get the real ones. */
+  readonly confidential?: boolean;
 }
 export interface EventOptions<P> {
   personal?: {
     of: Extract<keyof P, string>;
     alsoOf?: readonly Extract<keyof P, string>[];
     blank: Partial<P>;
+    confidential?: boolean;
   };
   /**
    * Set this on an event that reports a deleted account. The value is the name of the payload field with the person's

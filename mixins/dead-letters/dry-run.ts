@@ -4,6 +4,7 @@ import { AppError } from "../util/errors/errors.ts";
 import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import { loadContent } from "./body.ts";
+import { hideConfidential } from "./confidential.ts";
 import { type DeadLetter, type DeadLetterStatus, listInboxKeys } from "./dead-letter.ts";
 import { validateContent } from "./edit.ts";
 import { decideReplay, isWithinRetention } from "./model.ts";
@@ -45,7 +46,9 @@ export async function dryRun(
     episode: deadLetter.episode + 1,
     eventId: deadLetter.replayedAs.at(-1) ?? deadLetter.eventId,
     eventType: deadLetter.eventType,
-    body: content.subarray(0, MAX_RETURNED_BODY_BYTES).toString("utf8"),
+    body: hideConfidential(content, deadLetter.eventType, backbone.registry)
+      .subarray(0, MAX_RETURNED_BODY_BYTES)
+      .toString("utf8"),
   };
 }
 

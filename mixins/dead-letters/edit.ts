@@ -3,6 +3,7 @@ import { decode, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 import type { Version } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { canonicalIds, isId } from "../util/values/ids.ts";
+import { keepConfidential } from "./confidential.ts";
 import { EditRefusedError } from "./errors.ts";
 import { type PartialEnvelope, parseEnvelopeFields } from "./incoming.ts";
 import { type FieldChange, jsonDiff } from "./json-diff.ts";
@@ -42,9 +43,18 @@ export function validateContent(content: Buffer, registry: Registry): Validation
  */
 export function decideEdit(content: Buffer, edit: Edit, registry: Registry): EditResult {
   const oldEnvelope = parseEnvelopeFields(content);
-  return "payload" in edit
-    ? editPayload(oldEnvelope, edit.payload, registry)
-    : editBody(content, oldEnvelope, edit.body, registry);
+  if ("payload" in edit)
+    return editPayload(
+      oldEnvelope,
+      keepConfidential(edit.payload, oldEnvelope, registry),
+      registry,
+    );
+  const payload = keepConfidential(
+    (edit.body as PartialEnvelope).payload,
+    oldEnvelope,
+    registry,
+  );
+  return editBody(content, oldEnvelope, { ...edit.body, payload }, registry);
 }
 
 function editPayload(

@@ -5,6 +5,7 @@
 
 import type { Registry } from "../contracts/registry.ts";
 import type { DeadLetterResult } from "./action-schemas.ts";
+import { hideConfidential } from "./confidential.ts";
 import type { AuditEntry, DeadLetter, FailedAttempt } from "./dead-letter.ts";
 import { validateContent } from "./edit.ts";
 import { parseEnvelopeFields } from "./incoming.ts";
@@ -62,16 +63,17 @@ export function toDetailView(
 ): DetailView {
   const bodyEncoding =
     deadLetter.bodyEncoding === "chunks" ? "base64" : deadLetter.bodyEncoding;
+  const shownContent = hideConfidential(content, deadLetter.eventType, registry);
   return {
     ...toItemView(deadLetter, registry),
     replayedAs: deadLetter.replayedAs,
-    body: content.subarray(0, MAX_RETURNED_BODY_BYTES).toString(bodyEncoding),
+    body: shownContent.subarray(0, MAX_RETURNED_BODY_BYTES).toString(bodyEncoding),
     bodyEncoding,
-    bodyTruncated: content.length > MAX_RETURNED_BODY_BYTES,
+    bodyTruncated: shownContent.length > MAX_RETURNED_BODY_BYTES,
     payload:
-      content.length > MAX_RETURNED_BODY_BYTES
+      shownContent.length > MAX_RETURNED_BODY_BYTES
         ? null
-        : (parseEnvelopeFields(content).payload ?? null),
+        : (parseEnvelopeFields(shownContent).payload ?? null),
     properties: deadLetter.properties,
     errors: failures.map(({ at, ...failure }) => ({
       ...failure,

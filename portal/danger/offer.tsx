@@ -1,5 +1,5 @@
 /**
- * A post on the notice board alerts nobody. So if a post seems to describe a danger, its author is shown safety advice
+ * A post or a private message alerts nobody. So if one seems to describe a danger, its author is shown safety advice
  * and a link to a prefilled ticket form.
  */
 import type { VNode } from "preact";
@@ -15,21 +15,24 @@ import { t } from "./words.ts";
 /**
  * Shows safety advice and a link to the ticket form if a post seems to describe a danger.
  * @param post the published post to check; by default, the text in the surrounding form is checked
+ * @param sentText what the form has sent last. It is checked too, so that the advice stays after sending.
  */
 export function ReportOffer({
   buildingId,
   post,
+  sentText = "",
   ...fields
 }: TextFields & {
   buildingId: string;
   post?: Record<"title" | "body", string | null>;
+  sentText?: string;
 }): VNode {
   const ref = useRef<HTMLDivElement>(null);
   const typedValues = useTypedValues(ref);
   const formPath = worksIn(usePerson().me, buildingId) ? "desk" : "tickets";
   const [title, body] = [
     (post ?? typedValues).title ?? "",
-    (post ?? typedValues).body ?? "",
+    `${sentText}\n${(post ?? typedValues).body ?? ""}`.trim(),
   ];
   const { danger } = useDangerCheck(`${title}\n${body}`.trim());
   function fillReport(): void {

@@ -1,9 +1,11 @@
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { api, type Conversation as Chat, type Message } from "../api/api.ts";
 import { refetchAll, useAllPages, useApi, useList } from "../api/hooks.ts";
 import { Conversation, type TimelineItem } from "../conversation/conversation.tsx";
 import { MessageBubble } from "../conversation/message.tsx";
 import { ReplyForm } from "../conversation/reply-form.tsx";
+import { ReportOffer } from "../danger/offer.tsx";
 import { MarkAsRead, useEffectWhenVisible } from "../notifications/mark-as-read.ts";
 import { usePhotos } from "../photos/picker.tsx";
 import {
@@ -35,15 +37,17 @@ function DirectMessages({ chat }: { chat: Chat }): VNode {
   const messages = useList("/conversations/{id}/messages", { path });
   const getFiles = useFiles(messages.data);
   const photos = usePhotos(`message/${chat.id}`);
+  const [sentText, setSentText] = useState("");
   const [partner, secondPartner] = listOtherParticipants(chat, me.id);
 
-  async function send({ text }: FormValues): Promise<void> {
-    if (!text("body")) throw new InputError(t.needsText);
+  async function send({ text, optional }: FormValues): Promise<void> {
+    if (!text("body") && photos.files.length === 0) throw new InputError(t.needsText);
     await api.post("/conversations/{id}/messages", {
       path,
-      body: { body: text("body"), fileIds: await uploadPhotos(photos) },
+      body: { body: optional("body"), fileIds: await uploadPhotos(photos) },
     });
     photos.remove(photos.files);
+    if (text("body")) setSentText(text("body"));
   }
 
   function toItem(message: Message): TimelineItem {
@@ -60,7 +64,9 @@ function DirectMessages({ chat }: { chat: Chat }): VNode {
         <ContentBody content={message} sender={senderName} files={getFiles(message)} />
       </MessageBubble>
     );
-    return { id, at, view, news: isOwn || !body ? undefined : `${senderName}. ${body}` };
+    const news =
+      isOwn || body === null ? undefined : `${senderName}. ${body || t.attachment}`;
+    return { id, at, view, news };
   }
 
   const participants = (
@@ -89,13 +95,20 @@ function DirectMessages({ chat }: { chat: Chat }): VNode {
       }
       whenRead={<ReadReceipt chat={chat} upTo={messages.data?.[0]?.id} />}
     >
-      <ReplyForm
-        photos={photos}
-        label={t.message}
-        placeholder={t.message}
-        onSubmit={send}
-        explain={explain}
-      />
+      {chat.participants.some(({ userId }) => userId && userId !== me.id) ? (
+        <ReplyForm
+          photos={photos}
+          label={t.message}
+          placeholder={t.message}
+          onSubmit={send}
+          explain={explain}
+          notes={<ReportOffer buildingId={chat.buildingId} sentText={sentText} />}
+        />
+      ) : (
+        <p class="text-body-secondary mb-0" role="status">
+          {t.nobodyLeft}
+        </p>
+      )}
     </Conversation>
   );
 }

@@ -71,7 +71,8 @@ function LastMessage({
 }): VNode | null {
   const { me } = usePerson();
   if (!lastMessage) return null;
-  const { senderId, senderName, excerpt } = lastMessage;
+  const { senderId, senderName } = lastMessage;
+  const excerpt = lastMessage.excerpt || t.attachment;
   const sender = senderId === me.id ? t.you : participants.length > 2 && senderName;
   return (
     <div class={`text-truncate text-body ${unread > 0 ? "fw-semibold" : ""}`}>

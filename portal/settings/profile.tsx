@@ -1,8 +1,9 @@
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { api, download } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { LANGUAGES, language } from "../language/language.ts";
+import { loadTexts, setLocale } from "../language/texts.ts";
 import { Initials, useAvatar } from "../photos/avatar.tsx";
 import { type PictureChange, PictureField } from "../photos/picture-field.tsx";
 import { shrinkPhoto } from "../photos/shrink.ts";
@@ -24,18 +25,20 @@ export default function Profile(): VNode {
   const { me } = usePerson();
   const avatar = useAvatar(me.id);
   const [picture, setPicture] = useState<PictureChange>();
+  const newLocale = useRef<string | undefined>(undefined);
 
   async function save({ text, optional }: FormValues): Promise<unknown> {
     if (picture) await api.put("/users/me/avatar", { file: await shrinkPhoto(picture) });
     if (picture === null) await api.delete("/users/me/avatar");
     const chosenLanguage = text("language");
+    newLocale.current = chosenLanguage === language() ? undefined : chosenLanguage;
     return patchChanges("/users/me", {
       stored: me,
       body: {
         displayName: text("displayName"),
         phone: optional("phone")?.replace(/[\s()/-]/g, "") ?? null,
         // Don't send an unchanged language, so that a stored locale with a region, such as de-AT, is kept.
-        ...(chosenLanguage !== language() && { locale: chosenLanguage }),
+        ...(newLocale.current && { locale: newLocale.current }),
       },
     });
   }
@@ -56,7 +59,10 @@ export default function Profile(): VNode {
           onSubmit={save}
           onDone={() => {
             setPicture(undefined);
-            showToast(common.saved);
+            if (newLocale.current) setLocale(newLocale.current);
+            // The confirmation waits for the texts of a new language.
+            const confirm = (): void => showToast(common.saved);
+            loadTexts().then(confirm, confirm);
           }}
         >
           <PictureField

@@ -9,19 +9,28 @@ export interface Removable {
   details: string;
   /** It is missing for an entry that can't be removed here. */
   remove?: (() => Promise<unknown>) | undefined;
+  /** The button's text, and what its dialog explains. The default is "Delete", without an explanation. */
+  wording?: { button: string; effect: string };
 }
 
 /** Lists ways into the account, such as passkeys, each with a button that removes it after a confirmation. */
 export const RemovableList = ({ items }: { items: Removable[] }): VNode => (
   <Rows>
-    {items.map(({ id, title, details, remove }) => (
+    {items.map(({ id, title, details, remove, wording }) => (
       <Row
         key={id}
         title={title}
         aside={
           remove && (
-            <DialogButton title={common.remove} kind="danger" onSubmit={remove}>
-              <p>{title}</p>
+            <DialogButton
+              title={wording?.button ?? common.remove}
+              kind="danger"
+              onSubmit={remove}
+            >
+              <p>
+                {title} · {details}
+              </p>
+              {wording && <p>{wording.effect}</p>}
             </DialogButton>
           )
         }

@@ -27,6 +27,12 @@ export function SecondFactor(): VNode {
       await api.post("/users/me/second-factor", { body: readCredentials(values) }),
     );
   }
+  async function renewCodes(values: FormValues): Promise<void> {
+    const body = readCredentials(values);
+    setCodes(
+      (await api.post("/users/me/second-factor/recovery-codes", { body })).recoveryCodes,
+    );
+  }
   async function disable(values: FormValues): Promise<void> {
     await api.post("/users/me/second-factor/disable", { body: readCredentials(values) });
     setCodes([]);
@@ -65,16 +71,25 @@ export function SecondFactor(): VNode {
         </div>
       )}
       <WhenLoaded query={state}>
-        {({ enabled }) => (
+        {({ enabled, recoveryCodesLeft }) => (
           <>
             <p>{enabled ? t.secondIsOn : t.secondIsOff}</p>
-            <DialogButton
-              title={enabled ? t.turnOff : t.setUp}
-              onSubmit={enabled ? disable : startSetup}
-              explain={explain}
-            >
-              <ReauthenticationFields />
-            </DialogButton>
+            {enabled && <p>{t.codesLeft({ count: recoveryCodesLeft })}</p>}
+            <div class="d-flex flex-wrap gap-2">
+              {enabled && (
+                <DialogButton title={t.newCodes} onSubmit={renewCodes} explain={explain}>
+                  <p>{t.oldCodesEnd}</p>
+                  <ReauthenticationFields />
+                </DialogButton>
+              )}
+              <DialogButton
+                title={enabled ? t.turnOff : t.setUp}
+                onSubmit={enabled ? disable : startSetup}
+                explain={explain}
+              >
+                <ReauthenticationFields />
+              </DialogButton>
+            </div>
           </>
         )}
       </WhenLoaded>

@@ -2,6 +2,7 @@ import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { endSession } from "../api/session.ts";
 import { NewPasswordField, UsernameField } from "../entrance/parts.tsx";
+import { formatDateTime } from "../language/format.ts";
 import { clearBrowser } from "../shell/log-out.ts";
 import { usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
@@ -35,7 +36,6 @@ async function changeEmail(values: FormValues): Promise<void> {
   await api.post("/users/me/email", {
     body: { email: values.text("email"), ...readCredentials(values) },
   });
-  showRequest(t.twoLinks);
 }
 
 async function logOutEverywhere(): Promise<void> {
@@ -44,11 +44,23 @@ async function logOutEverywhere(): Promise<void> {
 }
 
 export default function Security(): VNode {
-  const { email } = usePerson().me;
+  const { email, pendingEmailChange: change } = usePerson().me;
   return (
     <SettingsPage>
       <Card title={t.login}>
         <p>{email}</p>
+        <div role="status">
+          {change && (
+            <p class="alert alert-info">
+              {t.pendingEmail({
+                email: change.email,
+                oldEmail: email,
+                confirmed: change.confirmed[0] ?? "none",
+                until: formatDateTime(change.expiresAt),
+              })}
+            </p>
+          )}
+        </div>
         <div class="d-flex flex-wrap gap-2">
           <DialogButton
             title={t.changePassword}

@@ -45,6 +45,7 @@ export function WaysIn(): VNode {
           id,
           title: current ? t.thisDevice : (device ?? t.otherDevice),
           details: [formatDateTime(lastUsedAt), ip].filter(Boolean).join(" · "),
+          wording: { button: t.endSession, effect: t.sessionEnds },
           remove: current
             ? undefined
             : () => api.delete("/users/me/sessions/{id}", { path: { id } }),

@@ -27,6 +27,10 @@ export function erasePayload(
   return def ? JSON.stringify(blankPayload(def, JSON.parse(payload))) : "{}";
 }
 
+/** Blanks the personal fields of a confidential event, such as the text of a private message. */
+export const hideConfidential = (def: EventDef | undefined, payload: unknown): unknown =>
+  def?.personal?.confidential && payload ? blankPayload(def, payload) : payload;
+
 export const toPersonField = (ids: string[]): EventDoc["personId"] =>
   ids.length > 1 ? ids : (ids[0] ?? null);
 
@@ -67,7 +71,7 @@ export function buildEventDoc(
       ? toPersonField(findPersonIds(def, payload))
       : readId(payload, "userId"),
     sagaId: def ? findSagaId(eventType, payload) : null,
-    payload: JSON.stringify(payload),
+    payload: JSON.stringify(hideConfidential(def, payload)),
     payloadVersion: def?.current ?? version,
   };
 }

@@ -108,7 +108,7 @@ export const events = {
       recipientIds: Type.Array(Id),
       body: Type.String(),
     },
-    { personal: { of: "senderId", blank: { body: "" } } },
+    { personal: { of: "senderId", blank: { body: "" }, confidential: true } },
   ),
   "message.status_changed": event({
     messageId: Id,

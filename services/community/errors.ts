@@ -141,6 +141,11 @@ export const MessageBlockedError = forbidden(
   "MESSAGE_BLOCKED",
   "You can't exchange messages with this person.",
 );
+export const MessageEmptyError = invalid(
+  "MESSAGE_EMPTY",
+  "A message needs a text or a file.",
+  at("/body", "is required"),
+);
 export const NobodyLeftError = conflict(
   "NOBODY_LEFT",
   "Everybody else has left this conversation.",

@@ -1,6 +1,6 @@
 /** Schemas that iam uses in parameters and results. */
 import Type from "typebox";
-import { Id, line, nullable, oneOf, patterned, resource } from "#shared/fields";
+import { Id, line, nullable, oneOf, patterned, resource, Time } from "#shared/fields";
 
 export const RoleSchema = oneOf(
   "admin",
@@ -68,6 +68,19 @@ export const UserSchema = Type.Object({
   phone: nullable(Type.String()),
   locale: Type.String(),
   timeZone: Type.String(),
+  pendingEmailChange: Type.Optional(
+    Type.Object(
+      {
+        email: Type.String(),
+        confirmed: Type.Array(oneOf("old", "new")),
+        expiresAt: Time,
+      },
+      {
+        description:
+          "A change of address that waits for its links. Only `GET /users/me` shows it.",
+      },
+    ),
+  ),
   emailVerified: Type.Boolean(),
   roles: Type.Array(RoleGrantSchema),
   memberships: Type.Array(MembershipSchema),

@@ -37,6 +37,7 @@ import { mailNewAddress } from "./letters/email-change.ts";
 import { listContacts, mailContact } from "./letters/emergency.ts";
 import { mailInvitation } from "./letters/invitation.ts";
 import { mailInvoice } from "./letters/invoice.ts";
+import { blankMessages } from "./migrations/blank-messages.ts";
 import { lowerRoleIds } from "./migrations/lower-role-ids.ts";
 import { upgradeAuthors } from "./migrations/upgrade-authors.ts";
 import { broadcastChunk } from "./planning/broadcast.ts";
@@ -48,7 +49,7 @@ import { scheduleMissedWithdrawals, withdrawUnreadable } from "./withdrawal/with
 export default domain(notifications, {
   reads: NOTIFICATIONS,
   indexes: (db, { env }) => ensureIndexes(db, env.NOTIFICATION_RETENTION_DAYS),
-  migrations: [lowerRoleIds, upgradeAuthors],
+  migrations: [lowerRoleIds, upgradeAuthors, blankMessages],
   async prepare(backbone) {
     await loadFirm(backbone.env);
     await sampleFailures(backbone);

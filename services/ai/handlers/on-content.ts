@@ -142,7 +142,10 @@ const onText: BatchHandler<TextEvent, "ai"> = {
   ...SHORT_LINGER,
   handleAll: (deliveries, tools) =>
     analyseAll(
-      deliveries.map(({ event, tx }) => ({ tx, data: toAnalysis(event) })),
+      deliveries
+        .map(({ event, tx }) => ({ tx, data: toAnalysis(event) }))
+        // A private message may be only a photo.
+        .filter(({ data }) => data.subject.type !== "message" || data.text !== ""),
       tools,
     ),
 };

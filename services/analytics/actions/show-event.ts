@@ -6,6 +6,7 @@ import { callInternal } from "#backbone/support";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import { buildEventHistory } from "../event-history.ts";
+import { hideConfidential } from "../model.ts";
 import { events } from "../repository.ts";
 
 /**
@@ -26,7 +27,11 @@ export const showEvent = implement(
       { eventId, logEntry, traces, unavailable },
       registry.contracts,
     );
-    if (history) return history;
+    if (history) {
+      // The payload may come from an outbox, or from a log entry that an earlier release has written.
+      const { def } = registry.event(history.eventType) ?? {};
+      return { ...history, payload: hideConfidential(def, history.payload) };
+    }
     if (unavailable.length > 0)
       throw new UnavailableError(
         `The event is unknown, but ${unavailable.join(", ")} did not answer.`,

@@ -47,9 +47,9 @@ export const messageActions = {
   }),
   sendMessage: action({
     summary:
-      "Send a message to a conversation. It does not reach people who have blocked the sender or are blocked by them",
+      "Send a text, files or both to a conversation. The message does not reach people who have blocked the sender or are blocked by them",
     access: "user",
-    params: { id: Id, body: text(5_000), fileIds: FileIds },
+    params: { id: Id, body: Type.Optional(text(5_000)), fileIds: FileIds },
     result: MessageSchema,
     rest: creation(
       "/conversations/{id}/messages",

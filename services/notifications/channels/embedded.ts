@@ -1,6 +1,6 @@
 /**
  * A sender that stores messages in MongoDB instead of sending them, for development and trials. `GET /ops/deliveries`
- * lists the stored messages.
+ * lists the stored messages to administrators, so the text of a private message is not stored.
  */
 import DataLoader from "dataloader";
 import type { Db } from "mongodb";
@@ -28,7 +28,7 @@ export function embeddedSender(db: Db, channel: ExternalChannel): Sender {
       namedId,
       channel,
       subject,
-      text,
+      text: message.data.template === "message_sent" ? "" : text,
       unsubscribeUrl,
       senderName: brand?.senderName ?? null,
     };

@@ -379,7 +379,7 @@ export type Messages = {
   };
   "notifications/message_sent": {
     "title": (values: { hasName: string | boolean; name: string | number }) => string;
-    "body": (values: { text: string | number }) => string;
+    "body": (values: { hasText: string | boolean; text: string | number }) => string;
   };
   "notifications/message_status_changed": {
     "title": (values: { to: string | boolean }) => string;

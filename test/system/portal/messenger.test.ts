@@ -396,3 +396,43 @@ describeInChromium("the caretaker's day", () => {
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(195);
   });
 });
+
+describeInChromium("a private message", () => {
+  it("about gas gets the advice, which stays after sending and leads to a filled-in report", async () => {
+    const page = await open(ann, await startChat());
+    await field(page).fill("I smell gas in the cellar");
+    await sees(page, "does not alert the staff");
+    await button(page, "Send").click();
+    await message(page, "I smell gas in the cellar").waitFor();
+    await expectOnScreen(link(page, "Call 112"), link(page, "Report it to the staff"));
+    await look(page, "message-danger");
+    await link(page, "Report it to the staff").click();
+    expect(await page.locator("[name=description]").inputValue()).toBe(
+      "I smell gas in the cellar",
+    );
+  });
+
+  it("may be only a photo", async () => {
+    const page = await open(ann, await startChat());
+    await page
+      .locator("[type=file]")
+      .setInputFiles({ name: "key.png", mimeType: "image/png", buffer: PNG });
+    await page.locator(".composer .thumbnail").waitFor();
+    await button(page, "Send").click();
+    await page.getByRole("log").locator(".is-own img").waitFor();
+  });
+
+  it("can't be written to a deleted account", async () => {
+    const eva = await rest.newPerson(admin, "Eva");
+    await rest.moveIn(eva, manager, unitId);
+    const { id } = await post(carl, "/conversations", {
+      buildingId,
+      participantIds: [eva.id],
+    });
+    await rest.ok(204, rest.as(eva).delete("/users/me"));
+    await rest.settled();
+    const page = await open(carl, `/conversations/${id}`);
+    await sees(page, "so you cannot reply");
+    expect(await field(page).count()).toBe(0);
+  });
+});

@@ -112,6 +112,7 @@ describeInChromium("documents, search and settings", () => {
     await page.getByLabel("Language").selectOption("de");
     await press(page, "Save");
     await page.getByRole("heading", { name: "Einstellungen" }).waitFor();
+    await page.getByText("Gespeichert.").waitFor();
     await look(page, "settings-de");
     const [saved] = await Promise.all([
       page.waitForEvent("download"),
@@ -151,6 +152,40 @@ describeInChromium("documents, search and settings", () => {
     await other.getByLabel("Code").fill(recovery);
     await other.keyboard.press("Enter");
     await other.getByRole("heading", { name: "Settings" }).waitFor();
+
+    const codes = page.locator(".alert .font-monospace");
+    const [, second] = (await codes.textContent()).split("\n");
+    await page.reload();
+    await page.getByText("You have 9 recovery codes left.").waitFor();
+    await press(page, "Create new recovery codes");
+    await page.getByLabel("Current password").fill(cleo.password);
+    await page.getByLabel("Code from your app").fill(second);
+    await page.keyboard.press("Enter");
+    await page.getByText("You have 10 recovery codes left.").waitFor();
+    expect((await codes.textContent()).split("\n")).toHaveLength(10);
+  });
+
+  it("Security shows a pending change of address, and the notice after a new password leaves the login button free", async () => {
+    const dan = await newResident("Dan");
+    const page = await logIn(dan, "/app/settings/security", {
+      viewport: { width: 390, height: 664 },
+    });
+    await press(page, "Change the address");
+    await page.getByLabel("New e-mail address").fill("dan@example.org");
+    await page.getByLabel("Current password").fill(dan.password);
+    await page.keyboard.press("Enter");
+    await page.getByText("changes to dan@example.org when you open the links").waitFor();
+    await look(page, "settings-pending-address");
+    await press(page, "Change the password");
+    await page.getByLabel("Current password").fill(dan.password);
+    await page.getByLabel("New password").fill("seven quiet owls in a barn");
+    await page.keyboard.press("Enter");
+    const field = await page
+      .getByLabel("E-mail", { exact: true })
+      .and(page.locator(".entrance *"))
+      .boundingBox();
+    const notice = await page.getByText("Log in with your new password.").boundingBox();
+    expect(notice.y + notice.height).toBeLessThan(field.y);
   });
 
   it("Security lists a manager's other sessions, push devices, keys, own webhooks and calendar feeds, and removes each", async () => {
@@ -199,8 +234,9 @@ describeInChromium("documents, search and settings", () => {
     await phone.waitFor({ state: "hidden" });
     for (const title of ["Accounting", url, "Your bookings", "Another device"]) {
       const row = page.getByRole("main").getByRole("listitem").filter({ hasText: title });
-      await row.getByRole("button", { name: "Delete" }).click();
-      await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
+      const name = title === "Another device" ? "Log the device out" : "Delete";
+      await row.getByRole("button", { name }).click();
+      await page.getByRole("dialog").getByRole("button", { name }).click();
       await row.waitFor({ state: "hidden" });
     }
     expect((await as.get("/users/me")).status).toBe(401);

@@ -2,6 +2,7 @@ import type { Tx } from "#backbone";
 import { NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { overwrite } from "#shared/mongo/save";
+import { MessageEmptyError } from "../../errors.ts";
 import { publishMessage } from "../../events.ts";
 import { attachFiles } from "../../files/files.ts";
 import { type MessageDoc, newMessage } from "../../model.ts";
@@ -22,7 +23,8 @@ import { selectRecipients, withLeftFlags, withMessage } from "../conversations.t
 export const sendMessage = implement(
   "community.sendMessage",
   async ({ params, actor, store, deps }) => {
-    const { id, body, fileIds } = params;
+    const { id, body = "", fileIds } = params;
+    if (!body && !fileIds) throw new MessageEmptyError();
     const { userId } = actor;
     const { participants } = await findConversation(store.db, id, actor);
     const participantIds = participants.flatMap(

@@ -9,10 +9,16 @@ import { viewUser } from "../../model.ts";
 import { changeUser, findUser } from "../../repository.ts";
 import { deleteAccount } from "../delete-account.ts";
 
-export const getMe = implement("iam.getMe", async ({ actor, store }) => {
+export const getMe = implement("iam.getMe", async ({ actor, store, now }) => {
   const user = await findUser(store.db, actor.userId);
   if (!user) throw new NotFoundError("The account");
-  return viewUser(user);
+  const change = user.emailChange;
+  if (!change || change.expiresAt <= now) return viewUser(user);
+  const { email, confirmed, expiresAt } = change;
+  return {
+    ...viewUser(user),
+    pendingEmailChange: { email, confirmed, expiresAt: expiresAt.toISOString() },
+  };
 });
 
 const checkChanged = compileCheckChanged(iam.actions.updateMe.params);
