@@ -58,8 +58,8 @@ const readEmergency = async (values: FormValues): Promise<boolean | undefined> =
   readEmergencyAnswer(values) ?? ((await isAlarmPromised(values)) || undefined);
 
 /**
- * Posts a comment. An emergency is sent with `keepMerged`, which keeps a duplicate merged if its main ticket already
- * has the same danger.
+ * Posts a comment. An emergency is sent with `keepMerged`, without which a node of 1.9.0 separates a duplicate whose
+ * main ticket already has the same danger.
  */
 function postComment(
   { id }: Ticket,

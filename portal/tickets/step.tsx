@@ -86,6 +86,7 @@ export function TransitionButton(props: {
     const transition = {
       to,
       reason: values.text("reason"),
+      // Without this flag, a node of 1.9.0 lets a reporter cancel a danger.
       ...(to === "cancelled" && ticket.danger && { keepDangerOpen: true }),
     };
     if ((await transitionTicket(ticket, transition)).status !== to)

@@ -10,6 +10,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
     "error EMAIL_NOT_VERIFIED: it was removed",
   ],
   // Tickets
+  "Only staff take a danger off the desk": [],
   // Residents and codes
   "A unit's code only makes a claim after a move-out or a sale": [],
   // Sales and imports of people

@@ -1,6 +1,6 @@
 /**
  * Handles a reported danger, in the same transaction that stores the report. The staff are alerted, and the ticket
- * stays urgent until they lower its priority. A deferred or resolved ticket is normally reopened too.
+ * stays urgent until they lower its priority. A deferred or resolved ticket is reopened too.
  */
 import type { Tx } from "#backbone";
 import type { Actor } from "#shared/actor";
@@ -17,7 +17,7 @@ import {
 } from "./danger.ts";
 import { publishDanger, publishUpdated } from "./events.ts";
 import type { TicketDoc } from "./model.ts";
-import { loadActiveDuplicates, saveTicket, tickets } from "./repository.ts";
+import { saveTicket, tickets } from "./repository.ts";
 import { ACTIVE_STATUSES } from "./states.ts";
 import { reactivateTicket } from "./status-effects.ts";
 import { findOnDuty } from "./teams/team.ts";
@@ -56,7 +56,8 @@ export async function raiseAlarmIfNew(
 ): Promise<TicketDoc> {
   const alarm = findNewDanger(ticket, dangers);
   if (!alarm) return ticket;
-  if (await keepsStatusDueToMerge(tx, ticket, dangers))
+  const kinds = dangers.map(({ kind }) => kind);
+  if (await repeatsMainDanger(tx, ticket, kinds))
     return saveAlarm(tx, ticket, alarm, names);
   const { status, resolution } = ticket;
   const reopenedFields = !ACTIVE_STATUSES.includes(status) && {
@@ -71,36 +72,15 @@ export async function raiseAlarmIfNew(
 }
 
 /**
- * Returns true if a newly reported danger must leave the ticket's status and merge as they are. This applies in two
- * cases: the ticket is resolved and has duplicates merged into it, or it is itself a duplicate whose main ticket
- * already has the same danger.
- */
-async function keepsStatusDueToMerge(
-  tx: Tx<"tickets">,
-  { _id, status, mergedInto }: TicketDoc,
-  dangers: readonly DetectedDanger[],
-): Promise<boolean> {
-  // Reopening a resolved main ticket would also reopen its duplicates, whose reporters then couldn't rate or close
-  // them.
-  if (!mergedInto)
-    return status === "resolved" && (await loadActiveDuplicates(tx, _id)).length > 0;
-  return repeatsMainDanger(
-    tx,
-    mergedInto.id,
-    dangers.map(({ kind }) => kind),
-  );
-}
-
-/**
- * Returns true if the main ticket has an active danger, and already has all these kinds of danger. The duplicate then
- * stays merged, so that its reporter keeps getting the staff's comments.
+ * Returns true if the ticket is a duplicate whose main ticket has an active danger, and already has all these kinds of
+ * danger. The duplicate then stays merged, so that its reporter keeps getting the staff's comments.
  */
 async function repeatsMainDanger(
   tx: Tx<"tickets">,
-  mainId: string,
+  { mergedInto }: TicketDoc,
   kinds: readonly Danger[],
 ): Promise<boolean> {
-  const mainTicket = await tickets(tx).findOne({ _id: mainId });
+  const mainTicket = mergedInto && (await tickets(tx).findOne({ _id: mergedInto.id }));
   if (
     !mainTicket ||
     !ACTIVE_STATUSES.includes(mainTicket.status) ||
@@ -120,7 +100,6 @@ export async function raiseDeclaredAlarm(
   dangers: readonly DetectedDanger[],
   actor: Actor,
   names: Pick<Names, "place">,
-  { keepMerged }: { keepMerged?: boolean | undefined } = {},
 ): Promise<TicketDoc> {
   // A text that names no danger, such as "Please come now", is taken to mean the danger that the ticket already has.
   const activeDanger = findActiveDanger(before);
@@ -128,10 +107,7 @@ export async function raiseDeclaredAlarm(
     dangers.length === 0 && activeDanger
       ? [activeDanger]
       : dangers.map(({ kind }) => kind);
-  const staysMerged =
-    keepMerged &&
-    before.mergedInto &&
-    (await repeatsMainDanger(tx, before.mergedInto.id, kinds));
+  const staysMerged = await repeatsMainDanger(tx, before, kinds);
   const ticket = staysMerged ? before : await reactivateTicket(tx, before, actor.userId);
   const alarm =
     findNewDanger(ticket, dangers) ??

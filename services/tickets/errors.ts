@@ -8,6 +8,10 @@ export const IllegalTransitionError = conflict(
     `The ticket is ${from} and can't become ${to}; ${legalText(ticketStates, from, legal)}.`,
   (_from, _to, legal) => ({ legal: [...legal] }),
 );
+export const DangerOpenError = conflict(
+  "DANGER_OPEN",
+  "A reported danger has reopened the ticket, so only the staff can close it. If the danger is over, say so in a comment.",
+);
 export const NotYourStepError = forbidden(
   "STAFF_ONLY",
   (what: string) => `Only the building's staff can ${what}.`,

@@ -61,7 +61,8 @@ export interface TicketDoc extends ResourceDoc {
   /**
    * Set if the ticket was reopened automatically because a new text reported a danger. It holds the previous status and
    * resolution. A client may not have noticed the reopening, so requests to reopen, rate or close the ticket are also
-   * checked against that previous status. The next change of status clears this field.
+   * checked against that previous status, but only staff can close it while the danger lasts. The next change of status
+   * clears this field.
    */
   reopenedFrom?: Pick<TicketDoc, "status" | "resolution"> | null;
   /**

@@ -80,17 +80,9 @@ export const isEmergency = Type.Optional(
       "Whether the author says that this is an emergency. If true, the staff are alerted whatever the text says. If false, this text causes no alert. If absent, the built-in rules decide from the text.",
   }),
 );
-export const keepDangerOpen = Type.Optional(
-  Type.Boolean({
-    description:
-      "Applies when a reporter cancels their ticket. If it is true and the ticket reports a danger, the ticket stays open, and staff get the reason as a comment.",
-  }),
-);
-export const keepMerged = Type.Optional(
-  Type.Boolean({
-    description:
-      "Applies to a comment with `isEmergency` on a duplicate. If it is true and the comment only repeats the main ticket's open danger, the duplicate stays merged.",
-  }),
+/** A flag that nodes of 1.9.0 need for the safe behaviour, so the portal sends it. */
+export const IgnoredFlag = Type.Optional(
+  Type.Boolean({ deprecated: true, description: "Has no effect." }),
 );
 const deniedDanger = Type.Optional(
   described(

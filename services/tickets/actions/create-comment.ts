@@ -18,7 +18,7 @@ import { viewComment } from "../views.ts";
 
 export const createComment = implement("tickets.createComment", async (context) => {
   const { params, actor, ifMatch, store, now } = context;
-  const { id, body, visibility = "public", isEmergency, keepMerged } = params;
+  const { id, body, visibility = "public", isEmergency } = params;
   const dangers = detectDangers({ title: "", description: body });
   if (!isEmergency && dangers.length === 0)
     context.deps.dailyLimit.count("comments", actor, now);
@@ -49,7 +49,7 @@ export const createComment = implement("tickets.createComment", async (context) 
         await copyToDuplicates(tx, doc, actor.userId);
     }
     const currentTicket = isEmergency
-      ? await raiseDeclaredAlarm(tx, after, dangers, actor, names, { keepMerged })
+      ? await raiseDeclaredAlarm(tx, after, dangers, actor, names)
       : await raiseAlarmIfNew(
           tx,
           after,

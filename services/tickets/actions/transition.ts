@@ -3,7 +3,8 @@ import { newId } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
-import { detectDangers, hasOwnDanger } from "../danger.ts";
+import { detectDangers, findActiveDanger, hasOwnDanger } from "../danger.ts";
+import { DangerOpenError } from "../errors.ts";
 import { publishReply } from "../merging/comments.ts";
 import {
   type CommentDoc,
@@ -19,7 +20,7 @@ import { loadTicketView } from "../views.ts";
 
 export const transition = implement("tickets.transition", async (context) => {
   const { params, actor, ifMatch, store } = context;
-  const { id, isEmergency, keepDangerOpen, ...fields } = params;
+  const { id, isEmergency, keepDangerOpen: _, ...fields } = params;
   const statusChange = parseStatusChange(fields);
   const reason = statusChange.to === "open" && statusChange.reason;
   const dangers = reason ? detectDangers({ title: "", description: reason }) : [];
@@ -27,9 +28,10 @@ export const transition = implement("tickets.transition", async (context) => {
   return store.inTransaction(async (tx) => {
     const change = (ticket: TicketDoc): TicketDoc => {
       const next = decide(ticket, statusChange, actor, tx.now);
-      const isWithdrawal =
-        statusChange.to === "cancelled" && !isStaffOf(actor, ticket.buildingId);
-      return keepDangerOpen && isWithdrawal && hasOwnDanger(ticket) ? ticket : next;
+      if (isStaffOf(actor, ticket.buildingId)) return next;
+      if (next.status === "closed" && findActiveDanger(ticket))
+        throw new DangerOpenError();
+      return next.status === "cancelled" && hasOwnDanger(ticket) ? ticket : next;
     };
     const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, change);
     if (after === before) {
@@ -50,9 +52,8 @@ export const transition = implement("tickets.transition", async (context) => {
 });
 
 /**
- * Used when a reporter cancels a ticket that reports a danger, such as a gas leak, and the request has
- * `keepDangerOpen`. The ticket stays open, and the reporter's reason is stored as a comment, so that staff can decide
- * whether the danger is over.
+ * Used when a reporter cancels a ticket that reports a danger, such as a gas leak. The ticket stays open, and the
+ * reporter's reason is stored as a comment, so that staff can decide whether the danger is over.
  */
 async function saveWithdrawalAsComment(
   tx: Tx<"tickets">,

@@ -76,8 +76,7 @@ const STEPS = {
   closes: (ticket) => ticket.resident.step("closed"),
   sendsPhoto: (ticket) => ticket.resident.sendPhoto(),
   reportsGas: (ticket) => ticket.resident.say(GAS),
-  withdraws: (ticket) =>
-    ticket.resident.step("cancelled", { reason: "It is gone.", keepDangerOpen: true }),
+  withdraws: (ticket) => ticket.resident.step("cancelled", { reason: "It is gone." }),
 };
 
 describe("the awaitsReply flag", () => {
@@ -382,7 +381,7 @@ it("resolving an open or deferred ticket directly requires a staff role and the 
 
 it.each([
   ["An odd smell.", "It smells of gas here too.", true, true],
-  ["An odd smell.", "It smells of gas here too.", undefined, false],
+  ["An odd smell.", "It smells of gas here too.", undefined, true],
   ["An odd smell.", "There is thick smoke coming from the boiler room.", true, false],
   ["An odd smell.", "Please come now.", true, false],
   [GAS, "Please come now.", true, true],

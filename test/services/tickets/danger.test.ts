@@ -46,9 +46,7 @@ function openBuilding() {
       say: (body: string, isEmergency?: boolean) =>
         reporter("tickets.createComment", { id, body, isEmergency }),
       edit: (description: string) => reporter("tickets.update", { id, description }),
-      withdraw: () =>
-        reporter("tickets.transition", { ...withdrawal, keepDangerOpen: true }),
-      withdrawOutright: () => reporter("tickets.transition", withdrawal),
+      withdraw: (more = {}) => reporter("tickets.transition", { ...withdrawal, ...more }),
       reopen: (reason: string) =>
         reporter("tickets.transition", { id, to: "open", reason }),
       accept: () => reporter("tickets.transition", { id, to: "closed" }),
@@ -139,9 +137,11 @@ describe("comments that report a danger", () => {
       await expect(ticket.reopen("Again.")).rejects.toMatchObject(illegal);
     });
 
-    it("the reporter can still rate and close the ticket", async () => {
+    it("the reporter can rate the ticket, but can close it only after staff have ended the danger", async () => {
       const ticket = await reopenByComment();
       await ticket.rate();
+      await expect(ticket.accept()).rejects.toMatchObject({ code: "DANGER_OPEN" });
+      await ticket.lower();
       expect(await ticket.accept()).toMatchObject({
         status: "closed",
         resolution: "Done.",
@@ -175,19 +175,31 @@ describe("comments that report a danger", () => {
     expect((await tapDuplicate.get()).status).toBe("open");
   });
 
-  it("a danger comment on a resolved main ticket alerts staff, and its duplicates can still be rated and closed", async () => {
+  it.each([
+    [undefined, "open"],
+    [false, "resolved"],
+  ])(
+    "a comment about gas with isEmergency %s leaves a resolved ticket and its duplicate %s",
+    async (isEmergency, status) => {
+      const { report, list } = openBuilding();
+      const [main, duplicate] = [await report(TAP), await report(TAP)];
+      await main.merge(duplicate);
+      await main.resolve();
+      await main.say(GAS, isEmergency);
+      expect([await main.get(), await duplicate.get()]).toMatchObject([
+        { status },
+        { status, mergedInto: { id: main.id } },
+      ]);
+      expect(await list({ danger: true })).toHaveLength(status === "open" ? 1 : 0);
+    },
+  );
+
+  it("thanks that mention gas close a resolved ticket without an alarm", async () => {
     const { report, listAlarms } = openBuilding();
-    const [main, duplicate] = [await report(TAP), await report(TAP)];
-    await main.merge(duplicate);
-    await main.resolve();
-    await main.say(GAS);
-    expect(await listAlarms()).toHaveLength(1);
-    await duplicate.rate();
-    await main.accept();
-    expect(await duplicate.get()).toMatchObject({
-      status: "closed",
-      resolution: "Done.",
-    });
+    const ticket = await report(TAP);
+    await ticket.resolve();
+    expect((await ticket.withdraw({ to: "closed", reason: GAS })).status).toBe("closed");
+    expect(await listAlarms()).toEqual([]);
   });
 
   it("the time of the first danger report is kept after a repeated alarm and after a merge", async () => {
@@ -247,15 +259,15 @@ describe("withdrawal of a ticket by its reporter", () => {
     for (const ticket of all) expect((await ticket.get()).status).toBe("cancelled");
   });
 
-  it("without keepDangerOpen, withdrawing a danger ticket cancels it, but a neighbour's duplicate stays listed as a danger", async () => {
-    const { report, list } = openBuilding();
-    const [ownTicket, neighbours] = [await report(GAS), await report(GAS)];
-    await ownTicket.merge(neighbours);
-    expect((await ownTicket.withdrawOutright()).status).toBe("cancelled");
-    expect(await list({ danger: true })).toMatchObject([{ id: neighbours.id }]);
-  });
+  it.each([true, false])(
+    "keepDangerOpen: %s is accepted, and has no effect",
+    async (keepDangerOpen) => {
+      const ticket = await openBuilding().report(GAS);
+      expect((await ticket.withdraw({ keepDangerOpen })).status).toBe("open");
+    },
+  );
 
-  it("with keepDangerOpen, withdrawing a danger ticket only adds a comment, unless staff have lowered its priority", async () => {
+  it("withdrawing a danger ticket only adds a comment, unless staff have lowered its priority", async () => {
     const { report, staff } = openBuilding();
     const ticket = await report(GAS);
     const { id } = ticket;
@@ -358,8 +370,7 @@ it("in random sequences of actions, a ticket that alerted staff stays open and u
       const special = {
         report: async () => allTickets.push(await report(text)),
         merge: () => ticket.merge(allTickets[other % allTickets.length]),
-        // Closes the ticket only if it is resolved, because the portal offers closing only then.
-        accept: async () => (await ticket.get()).status === "resolved" && ticket.accept(),
+        withdraw: () => ticket.withdraw(),
         findLater: () =>
           tickets.deliver("ai.danger_found", {
             ticketId: ticket.id,
@@ -380,13 +391,6 @@ it("in random sequences of actions, a ticket that alerted staff stays open and u
       await noteAlarms();
 
       const after = await loadAll();
-      // There is one exception: a resolved ticket with duplicates is not reopened when only the text rules find a
-      // danger, without the reporter declaring an emergency.
-      const isResolvedMain = before.some(
-        ({ status, mergedInto }) => status === "resolved" && mergedInto?.id === ticket.id,
-      );
-      if (isResolvedMain && ["say", "edit"].includes(name) && !(name === "say" && answer))
-        alerted.delete(ticket.id);
       const dangerList = await list({ danger: true });
       for (const { id, mergedInto } of after.filter(({ id }) => alerted.has(id)))
         expect(

@@ -285,12 +285,8 @@ function checkDangers({
   )
     for (const member of listGroup(before, index)) alarms.delete(member);
   for (const [other, ticket] of after.tickets.entries()) {
-    // A resolved ticket with duplicates is the one that an alarm does not reopen.
-    const isResolvedMain =
-      ticket.status === "resolved" && listFollowers(after, other).length > 1;
     if (isFinal(ticket) && verb === "cancels" && other === index) alarms.delete(other);
     if (
-      !isResolvedMain &&
       notices.some(
         ({ template, subject }) =>
           template === "danger_alert" && subject.id === ticket.id,

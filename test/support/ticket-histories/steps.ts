@@ -122,12 +122,7 @@ function offerReporterSteps(history, index, offer) {
   offer(1.5, reporter, "replies", say("public"));
   offer(0.3, reporter, "replies", say("public", GAS), { smellsGas: true });
   offer(0.3, reporter, "sends a photo", sendPhoto);
-  offer(
-    status === "open" && 1,
-    reporter,
-    "cancels",
-    moveWithReason({ to: "cancelled", keepDangerOpen: true }),
-  );
+  offer(status === "open" && 1, reporter, "cancels", moveWithReason({ to: "cancelled" }));
   offer(status === "resolved" && 2, reporter, "reopens", moveWithReason({ to: "open" }));
   offer(status === "resolved" && 0.6, reporter, "closes", move({ to: "closed" }));
 }
