@@ -53,12 +53,13 @@ export default function Buildings(): VNode {
           initialSort="name"
         />
       )}
-      {isAdmin(me) && <RemovedBuildings />}
+      <RemovedBuildings />
     </Page>
   );
 }
 
 function RemovedBuildings(): VNode | null {
+  const { me } = usePerson();
   const removedBuildings = useAllPages("/buildings", { query: { retired: true } }).data;
   if (!removedBuildings?.length) return null;
   const restore = (id: string): Promise<unknown> =>
@@ -72,12 +73,14 @@ function RemovedBuildings(): VNode | null {
             key={id}
             title={name}
             aside={
-              <ActionButton class="btn-sm" onClick={() => restore(id)}>
-                {people.restore}
-              </ActionButton>
+              isAdmin(me) && (
+                <ActionButton class="btn-sm" onClick={() => restore(id)}>
+                  {people.restore}
+                </ActionButton>
+              )
             }
           >
-            {address}
+            {address} · <a href={`/app/tickets?removed=${id}`}>{t.ticketsOfRemoved}</a>
           </Row>
         ))}
       </Rows>

@@ -8,6 +8,7 @@ import { api, type User } from "../api/api.ts";
 import { loadAllPages } from "../api/hooks.ts";
 import { pause } from "../api/pause.ts";
 import { isAdmin, usePerson } from "../shell/person.ts";
+import { AssignedWork } from "../tickets/assigned-work.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Select } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
@@ -67,9 +68,13 @@ function RevokeDialog({
     grants.length > 1
       ? buildings.map(({ id }) => id)
       : grants.flatMap(({ buildingId }) => buildingId ?? []);
+  const deskIds = grants.flatMap(({ role, buildingId }) =>
+    role === "manager" || role === "staff" ? (buildingId ?? []) : [],
+  );
   return (
     <DialogButton {...button} kind="danger" onSubmit={submit}>
       {children}
+      {deskIds.length > 0 && <AssignedWork userId={userId} buildingIds={deskIds} />}
       {needsSuccessor && <SuccessorField buildingIds={buildingIds} leavingId={userId} />}
     </DialogButton>
   );

@@ -4,6 +4,7 @@ import { useList } from "../api/hooks.ts";
 import { formatDay } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { isAdmin, useBuilding, usePerson } from "../shell/person.ts";
+import { AssignedWork } from "../tickets/assigned-work.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { PagedList } from "../ui/loaded.tsx";
@@ -72,6 +73,7 @@ function MemberRow({
     : memberRoles.includes("staff") && (
         <DialogButton class="btn-sm" title={t.dismiss} kind="danger" onSubmit={dismiss}>
           <p>{t.dismissHelp({ name })}</p>
+          <AssignedWork userId={userId} buildingIds={[id]} />
         </DialogButton>
       );
   return (

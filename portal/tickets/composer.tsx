@@ -17,6 +17,7 @@ import { usePhotos } from "../photos/picker.tsx";
 import { usePerson } from "../shell/person.ts";
 import { CheckField } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
+import { FormerReportersField } from "./former-reporters.tsx";
 import { useSendReply } from "./send-reply.ts";
 import { explain, t } from "./words.ts";
 
@@ -30,7 +31,7 @@ export function Composer({
   const photos = usePhotos(`ticket/${ticket.id}/comment`);
   const isReporter = usePerson().me.id === ticket.reporterId && !isStaff;
   const asksOutcome = isReporter && ticket.status === "resolved";
-  const sendReply = useSendReply(ticket, photos, asksOutcome);
+  const sendReply = useSendReply(ticket, photos, { asksOutcome, isStaff });
   // After a failure, "Send and resolve" stays for the retry, even if the lost request has resolved the ticket.
   const [isResolving, setResolving] = useState(false);
 
@@ -47,7 +48,9 @@ export function Composer({
     setResolving(false);
   }
 
-  const reachesAll = Boolean(ticket.duplicates?.length) || (!isStaff && !isReporter);
+  const reachesAll =
+    (Boolean(ticket.duplicates?.length) || (!isStaff && !isReporter)) &&
+    ![ticket, ...(ticket.duplicates ?? [])].some(({ reporterLeft }) => reporterLeft);
   const canResolve = ticket.status !== "resolved" || isResolving;
   return (
     <ReplyForm
@@ -63,10 +66,19 @@ export function Composer({
           ) : (
             <DangerNotice asksOutcome={asksOutcome} known={ticket.danger} />
           )}
+          {isReporter && ticket.reporterLeft && (
+            <div class="form-text">{t.youHaveLeft}</div>
+          )}
           {reachesAll && <div class="for-reply form-text">{t.reachesAll}</div>}
         </>
       }
-      question={!isStaff && <OutcomeQuestion isShown={asksOutcome} />}
+      question={
+        isStaff ? (
+          <FormerReportersField ticket={ticket} />
+        ) : (
+          <OutcomeQuestion isShown={asksOutcome} />
+        )
+      }
       tool={!isStaff && <EmergencyToggle />}
       options={
         isStaff && (

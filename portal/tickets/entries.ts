@@ -6,7 +6,12 @@ type HistoryEntry = ResponseBody<"get", "/tickets/{id}/history">["items"][number
 export type Change = HistoryEntry["changes"][number];
 
 export interface Entry
-  extends Partial<Pick<TicketComment, "visibility" | "isWithdrawal" | "deniedDanger">> {
+  extends Partial<
+    Pick<
+      TicketComment,
+      "visibility" | "isWithdrawal" | "toFormerReporter" | "deniedDanger"
+    >
+  > {
   id: string;
   at: string;
   ticketId: string;

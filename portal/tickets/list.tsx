@@ -1,4 +1,5 @@
 import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
 import type { Ticket } from "../api/api.ts";
 import { useApi, useList } from "../api/hooks.ts";
 import { PagedList } from "../ui/loaded.tsx";
@@ -7,8 +8,12 @@ import { TicketRows } from "./rows.tsx";
 import { terms } from "./terms.tsx";
 import { t } from "./words.ts";
 
-export default function OwnTickets(): VNode {
-  const tickets = useList("/tickets", { query: { own: true, covers: "tiny" } });
+/** Lists the user's own tickets, or the history of a removed building, which has no desk. */
+export default function TicketList(): VNode {
+  const { removed: buildingId } = useLocation().query;
+  const tickets = useList("/tickets", {
+    query: { ...(buildingId ? { buildingId } : { own: true }), covers: "tiny" },
+  });
   const unreadSubjects = useApi("/notifications/unread-subjects").data?.items;
   const markUnread = (ticket: Ticket) => ({
     ...ticket,
@@ -16,14 +21,16 @@ export default function OwnTickets(): VNode {
   });
   return (
     <Page
-      title={terms.own}
+      title={buildingId ? t.ofRemoved : terms.own}
       actions={
-        <a class="btn btn-primary" href="/app/tickets/new">
-          {terms.report}
-        </a>
+        !buildingId && (
+          <a class="btn btn-primary" href="/app/tickets/new">
+            {terms.report}
+          </a>
+        )
       }
     >
-      <PagedList query={tickets} empty={t.none}>
+      <PagedList query={tickets} empty={buildingId ? t.noneOfRemoved : t.none}>
         {(items) => <TicketRows tickets={items.map(markUnread)} />}
       </PagedList>
     </Page>

@@ -9,6 +9,7 @@ import { t as danger } from "../danger/words.ts";
 import type { PhotoSelection } from "../photos/picker.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { InputError } from "../ui/problem.tsx";
+import { readFormerReporters } from "./former-reporters.tsx";
 import { MAX_REASON_LENGTH, transitionTicket, useWorkActions } from "./step.tsx";
 import { t } from "./words.ts";
 
@@ -61,11 +62,18 @@ const readEmergency = async (values: FormValues): Promise<boolean | undefined> =
  * Posts a comment. An emergency is sent with `keepMerged`, without which a node of 1.9.0 separates a duplicate whose
  * main ticket already has the same danger.
  */
-function postComment(
+export function postComment(
   { id }: Ticket,
-  comment: NonNullable<Input<"post", "/tickets/{id}/comments">["body"]>,
+  {
+    toFormerReporter,
+    ...comment
+  }: NonNullable<Input<"post", "/tickets/{id}/comments">["body"]>,
 ): Promise<unknown> {
-  return sendWithNewField(comment.isEmergency ? { keepMerged: true } : {}, (field) =>
+  const newFields = {
+    toFormerReporter,
+    ...(comment.isEmergency && { keepMerged: true }),
+  };
+  return sendWithNewField(newFields, (field) =>
     api.post("/tickets/{id}/comments", { path: { id }, body: { ...comment, ...field } }),
   );
 }
@@ -82,19 +90,32 @@ const continues = (text: string, earlierText: string): boolean =>
 export function useSendReply(
   ticket: Ticket,
   photos: PhotoSelection,
-  asksOutcome: boolean,
+  { asksOutcome, isStaff }: { asksOutcome: boolean; isStaff: boolean },
 ): (values: FormValues) => Promise<void> {
   const { resolve } = useWorkActions(ticket);
   const attempts = useRef<Attempt[]>([]);
   // Without a text, the last photo notifies the recipients. A retry must repeat that request as it was.
   const notifyingPhotos = useRef(new Set<string>());
 
-  function request(step: Step, body: string, { has }: FormValues, isEmergency?: boolean) {
-    if (step === "resolve") return resolve(body);
+  const readReaders = (values: FormValues) =>
+    isStaff && !values.has("internal") ? readFormerReporters(ticket, values) : {};
+
+  async function request(
+    step: Step,
+    body: string,
+    values: FormValues,
+    isEmergency?: boolean,
+  ) {
+    const readers = readReaders(values);
+    if (step === "resolve") {
+      // A reporter who has moved out doesn't get the resolution, so the text is sent to them as a comment.
+      if (readers.toFormerReporter) await postComment(ticket, { body, ...readers });
+      return resolve(body);
+    }
     if (step === "reopen")
       return transitionTicket(ticket, { to: "open", reason: body, isEmergency });
-    const visibility = has("internal") ? "internal" : "public";
-    return postComment(ticket, { body, visibility, isEmergency });
+    const visibility = values.has("internal") ? "internal" : "public";
+    return postComment(ticket, { body, visibility, isEmergency, ...readers });
   }
 
   /**
@@ -102,7 +123,7 @@ export function useSendReply(
    * is repeated as it was, with the same idempotency key, and only the words that were added since are sent anew.
    */
   async function sendText(step: Step, values: FormValues): Promise<void> {
-    const choices = ["resolves", "reopens", "internal", "urgency"]
+    const choices = ["resolves", "reopens", "internal", "urgency", "toFormer"]
       .map(values.text)
       .join();
     let text = readText(values);
@@ -125,6 +146,7 @@ export function useSendReply(
   return async (values) => {
     const step = chooseStep(values, asksOutcome);
     validateReply(values, step, photos.files.length > 0);
+    const readers = readReaders(values);
     const trySendText = () =>
       sendText(step, values).catch((error: Error) => {
         if (error instanceof ApiError && error.status < 500 && !isTransientError(error))
@@ -139,7 +161,7 @@ export function useSendReply(
     await photos.uploadAll((file, { key, isLast }) => {
       if (hasOnlyPhotos && isLast) notifyingPhotos.current.add(key);
       return sendWithNewField(
-        notifyingPhotos.current.has(key) ? { notify: true } : {},
+        { ...readers, ...(notifyingPhotos.current.has(key) && { notify: true }) },
         (field) =>
           api.post("/tickets/{id}/attachments", {
             path: { id: ticket.id },

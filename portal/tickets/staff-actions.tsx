@@ -10,6 +10,12 @@ import { CheckField, Field, TextArea } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { common } from "../ui/words.ts";
 import {
+  describeReaders,
+  FormerReportersField,
+  readFormerReporters,
+} from "./former-reporters.tsx";
+import { postComment } from "./send-reply.ts";
+import {
   DeferFields,
   MAX_REASON_LENGTH,
   readDeferFields,
@@ -41,7 +47,7 @@ export function MainActions({ ticket, zone }: Props): VNode {
           ticket={ticket}
           to="open"
           title={t.openAgain}
-          help={t.reporterReads}
+          help={describeReaders(ticket)}
         />
       </>
     );
@@ -68,7 +74,7 @@ export function MainActions({ ticket, zone }: Props): VNode {
         <TextArea
           name="resolution"
           label={t.resolution}
-          help={t.reporterReads}
+          help={describeReaders(ticket)}
           rows={3}
           maxLength={MAX_REASON_LENGTH}
         />
@@ -79,7 +85,8 @@ export function MainActions({ ticket, zone }: Props): VNode {
   );
 }
 
-function VisitButton({ ticket: { id, visitAt }, zone }: Props): VNode {
+function VisitButton({ ticket, zone }: Props): VNode {
+  const { id, visitAt } = ticket;
   function save({ text, has }: FormValues): Promise<unknown> {
     const [day = "", time = ""] = text("visitAt").split("T");
     const body = { visitAt: has("removes") || !day ? null : toInstant(day, time, zone) };
@@ -95,7 +102,7 @@ function VisitButton({ ticket: { id, visitAt }, zone }: Props): VNode {
       <Field
         name="visitAt"
         label={t.visitTime}
-        help={t.visitHelp}
+        help={ticket.reporterLeft || ticket.isForBuilding ? t.flatIsTold : t.visitHelp}
         type="datetime-local"
         max="9999-12-31T23:59"
         initial={visitAt ? toWallClock(visitAt, zone) : undefined}
@@ -112,10 +119,14 @@ function VisitButton({ ticket: { id, visitAt }, zone }: Props): VNode {
 function FalseAlarmButton({ ticket }: { ticket: Ticket }): VNode {
   const path = { id: ticket.id };
   const { resolve } = useWorkActions(ticket);
-  async function send({ text, has }: FormValues): Promise<void> {
-    if (has("resolves")) await resolve(text("answer"));
-    else
-      await api.post("/tickets/{id}/comments", { path, body: { body: text("answer") } });
+  async function send(values: FormValues): Promise<void> {
+    const comment = {
+      body: values.text("answer"),
+      ...readFormerReporters(ticket, values),
+    };
+    if (comment.toFormerReporter || !values.has("resolves"))
+      await postComment(ticket, comment);
+    if (values.has("resolves")) await resolve(comment.body);
     // Lower the priority last. That ends the danger and so removes this dialog, which could then not show an error of a
     // later request.
     await api.patch("/tickets/{id}", { path, body: { priority: "normal" } });
@@ -126,11 +137,12 @@ function FalseAlarmButton({ ticket }: { ticket: Ticket }): VNode {
       <TextArea
         name="answer"
         label={t.comment}
-        help={t.reporterReads}
+        help={ticket.reporterLeft ? undefined : t.reporterReads}
         initial={t.noDanger}
         rows={2}
         maxLength={MAX_REASON_LENGTH}
       />
+      <FormerReportersField ticket={ticket} />
       <div class="mb-3">
         <CheckField name="resolves" label={t.alsoResolve} />
       </div>
@@ -172,7 +184,7 @@ export function OtherActions({ ticket }: { ticket: Ticket }): VNode {
           <TextArea
             name="reason"
             label={t.reason}
-            help={t.reporterReads}
+            help={describeReaders(ticket)}
             rows={2}
             maxLength={MAX_REASON_LENGTH}
             optional
@@ -184,7 +196,7 @@ export function OtherActions({ ticket }: { ticket: Ticket }): VNode {
           ticket={ticket}
           to="cancelled"
           title={t.cancel}
-          help={t.reporterReads}
+          help={describeReaders(ticket)}
         />
       )}
     </>

@@ -27,7 +27,7 @@ export const PriorityBadge = ({ priority }: { priority: Ticket["priority"] }): V
   <Badge tone={TONES[priority]}>{priorities[priority]}</Badge>
 );
 
-export const hasEnded = ({ status }: Ticket): boolean =>
+export const hasEnded = ({ status }: Pick<Ticket, "status">): boolean =>
   status === "closed" || status === "cancelled";
 
 export const isRunning = ({ status }: Ticket): boolean =>

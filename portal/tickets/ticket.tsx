@@ -34,8 +34,8 @@ function TicketPage({ ticket }: { ticket: Ticket }): VNode {
   const { status } = ticket;
   const zone = buildings.find(({ id }) => id === ticket.buildingId)?.timeZone;
   const isStaff = worksIn(me, ticket.buildingId);
-  // Staff who record a call for somebody without an account are stored as the reporter, but it is not their problem.
-  const isReporter = ticket.reporterId === me.id && !(ticket.caller && isStaff);
+  // Staff who record a ticket for the building are stored as the reporter, but it is not their problem.
+  const isReporter = ticket.reporterId === me.id && !ticket.isForBuilding;
   const parentUrl =
     isReporter || !ticket.jobId ? "/app/tickets" : `/app/jobs/${ticket.jobId}`;
   const sharedProps = { ticket, zone, isStaff };

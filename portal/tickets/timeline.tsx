@@ -102,8 +102,12 @@ export function TicketSummary({ ticket, isStaff }: Omit<Props, "zone">): VNode |
   const { id, mergedInto } = ticket;
   const comments = useAllPages("/tickets/{id}/comments", { path: { id } }).data;
   // Offer no summary if the conversation spans merged tickets. A summary covers only one ticket, because its reporter
-  // may read it, so it would miss the other tickets' comments.
-  if ((isStaff && mergedInto) || comments?.some(({ ticketId }) => ticketId !== id))
+  // may read it, so it would miss the other tickets' comments. For the same reason, it ends at a move-out.
+  if (
+    ticket.reporterLeft ||
+    (isStaff && mergedInto) ||
+    comments?.some(({ ticketId }) => ticketId !== id)
+  )
     return null;
   return <ThreadSummary type="ticket" id={id} comments={comments} />;
 }
@@ -158,6 +162,9 @@ function TimelineEntry({
             <Badge tone={isResolution ? "success" : "warning"}>{changeSummary}</Badge>
           )}
           {isInternal && <Badge tone="warning">{t.internal}</Badge>}
+          {isStaff && entry.toFormerReporter && (
+            <Badge tone="info">{t.sentToFormer}</Badge>
+          )}
           {entry.isWithdrawal && <Badge tone="info">{danger.asksToWithdraw}</Badge>}
           {duplicate && (
             <Badge>

@@ -218,10 +218,13 @@ export const internalActions = {
     }),
   }),
   buildingIds: action({
-    summary: "Return the ids of all buildings",
+    summary: "Return the ids of all buildings, and of those that are retired",
     access: "internal",
     params: {},
-    result: Type.Object({ ids: Type.Array(Id) }),
+    result: Type.Object({
+      ids: Type.Array(Id),
+      retiredIds: Type.Optional(Type.Array(Id)),
+    }),
   }),
   addressOf: action({
     summary: "Return the name, address and time zone of a building",

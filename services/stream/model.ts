@@ -30,20 +30,33 @@ interface ChangeInfo {
   isWithinBuilding?: true;
 }
 
+interface TicketPayload {
+  ticketId: string;
+  buildingId: string;
+  reporterId?: string | null;
+  isForCaller?: boolean;
+  isHiddenFromReporter?: boolean;
+}
+
 /**
- * Describes a change of a ticket. It is sent to the reporter and to the building's staff, who can also read the ticket
- * through the REST API.
+ * Returns the audience of a ticket's change or reply: the building's staff, and the reporter if they can read it through
+ * the REST API too.
  */
-const describeTicketChange = (
-  payload: { ticketId: string; buildingId: string; version: number },
-  reporterId: string | null = null,
-): ChangeInfo => ({
-  topic: "tickets",
-  subject: { type: "ticket", id: payload.ticketId },
+const describeTicketAudience = (payload: TicketPayload) => ({
+  topic: "tickets" as const,
   buildingId: payload.buildingId,
-  version: payload.version,
-  userIds: [reporterId],
+  userIds:
+    payload.isForCaller || payload.isHiddenFromReporter
+      ? []
+      : [payload.reporterId ?? null],
   isForStaff: true,
+});
+const describeTicketChange = (
+  payload: TicketPayload & { version: number },
+): ChangeInfo => ({
+  ...describeTicketAudience(payload),
+  subject: { type: "ticket", id: payload.ticketId },
+  version: payload.version,
 });
 const describeBookingChange = (payload: {
   bookingId: string;
@@ -60,27 +73,21 @@ const describeBookingChange = (payload: {
 });
 
 const CHANGE_MAPPERS = {
-  "ticket.created": (payload) => describeTicketChange(payload, payload.reporterId),
-  "ticket.updated": (payload) => describeTicketChange(payload, payload.reporterId),
-  "ticket.assigned": (payload) => describeTicketChange(payload, payload.reporterId),
-  "ticket.unassigned": (payload) => describeTicketChange(payload, payload.reporterId),
-  "ticket.merged": (payload) => describeTicketChange(payload, payload.reporterId),
-  "ticket.status_changed": (payload) => describeTicketChange(payload, payload.reporterId),
-  "ticket_comment.created": ({ commentId, ticketId, buildingId, reporterId }) => ({
-    topic: "tickets",
-    subject: { type: "ticket_comment", id: commentId },
-    parent: { type: "ticket", id: ticketId },
-    buildingId,
-    userIds: [reporterId],
-    isForStaff: true,
+  "ticket.created": describeTicketChange,
+  "ticket.updated": describeTicketChange,
+  "ticket.assigned": describeTicketChange,
+  "ticket.unassigned": describeTicketChange,
+  "ticket.merged": describeTicketChange,
+  "ticket.status_changed": describeTicketChange,
+  "ticket_comment.created": (payload) => ({
+    ...describeTicketAudience(payload),
+    subject: { type: "ticket_comment", id: payload.commentId },
+    parent: { type: "ticket", id: payload.ticketId },
   }),
-  "ticket_photos.created": ({ attachmentId, ticketId, buildingId, reporterId }) => ({
-    topic: "tickets",
-    subject: { type: "ticket_attachment", id: attachmentId },
-    parent: { type: "ticket", id: ticketId },
-    buildingId,
-    userIds: [reporterId],
-    isForStaff: true,
+  "ticket_photos.created": (payload) => ({
+    ...describeTicketAudience(payload),
+    subject: { type: "ticket_attachment", id: payload.attachmentId },
+    parent: { type: "ticket", id: payload.ticketId },
   }),
   "booking.created": describeBookingChange,
   "booking.status_changed": describeBookingChange,

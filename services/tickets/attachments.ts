@@ -13,6 +13,8 @@ export interface AttachmentDoc extends ResourceDoc, FileMetadata {
   ticketId: string;
   /** The user who uploaded the file, or null if that user has deleted their account. */
   uploaderId: string | null;
+  /** Set if staff have addressed the file to a reporter who has moved out, too. */
+  toFormerReporter?: true;
 }
 
 export const ATTACHMENTS = "attachments";

@@ -40,7 +40,7 @@ const personalTextFields = {
 const isForCaller = Type.Optional(
   Type.Boolean({
     description:
-      "True if a member of staff has recorded the ticket for a caller. That person is the `reporterId`, but can read the ticket only while they belong to the staff.",
+      "True if a member of staff has recorded the ticket for the building, with or without a caller. That person is the `reporterId`, but can read the ticket only while they belong to the staff.",
   }),
 );
 
@@ -177,6 +177,12 @@ const alarmFields = {
 const replyFields = {
   ...ticketFields,
   title,
+  isForCaller,
+  isHiddenFromReporter: Type.Optional(
+    Type.Boolean({
+      description: "True if the reporter has moved out, and must not read this reply.",
+    }),
+  ),
   authorId: Id,
   reporterId: nullable(Id),
   assigneeId: nullable(Id),
@@ -199,6 +205,7 @@ export const events = {
     {
       ...ticketFields,
       title,
+      isForCaller,
       reporterId,
       assigneeId: nullable(Id),
       clock: ClockSchema,
@@ -226,6 +233,15 @@ export const events = {
       visit: Type.Optional(VisitChange),
       separated: Type.Optional(Separation),
       cancelledJob: Type.Optional(CancelledJob),
+      newResident: Type.Optional(
+        Type.Object(
+          { userId: Id, visitAt: Time },
+          {
+            description:
+              "Present if somebody has moved into the unit, and must be told of the coming visit.",
+          },
+        ),
+      ),
       actorId: Type.String(),
       version,
     },
@@ -248,6 +264,7 @@ export const events = {
     {
       ...ticketFields,
       title,
+      isForCaller,
       reporterId,
       assigneeId: Id,
       isDanger: Type.Optional(
@@ -272,8 +289,12 @@ export const events = {
     {
       ...ticketFields,
       title,
+      isForCaller,
       reporterId,
       formerAssigneeId: Id,
+      visitAt: Type.Optional(
+        described(Time, "The coming visit, which has nobody to make it."),
+      ),
       isBulk,
       actorId: Type.String(),
       reason: oneOf("by_staff", "role_ended", "account_deleted"),
@@ -285,6 +306,7 @@ export const events = {
     {
       ...ticketFields,
       title,
+      isForCaller,
       reporterId: nullable(Id),
       assigneeId: nullable(Id),
       from: StatusSchema,
@@ -293,6 +315,12 @@ export const events = {
       resolution: Type.Optional(
         Type.String({
           description: "What was done. Set when the new status is resolved.",
+        }),
+      ),
+      reporterLeft: Type.Optional(
+        Type.Boolean({
+          description:
+            "True if the reporter has moved out, and must not read the reason or the resolution.",
         }),
       ),
       watcherIds,
@@ -318,6 +346,7 @@ export const events = {
     {
       ...ticketFields,
       title,
+      isForCaller,
       reporterId: nullable(Id),
       mainId: described(
         Id,
@@ -369,6 +398,7 @@ export const events = {
     {
       ...ticketFields,
       title,
+      isForCaller,
       reporterId,
       assigneeId: Type.Optional(nullable(Id)),
       clock: ClockSchema,

@@ -45,6 +45,7 @@ import {
   statusChangeParams,
   TicketSchema,
   Title,
+  toFormerReporter,
   VisibilitySchema,
   VisitSchema,
 } from "./schemas.ts";
@@ -91,6 +92,8 @@ export const tickets = defineContract({
     "user.role_changed",
     "resident.verified",
     "resident.unverified",
+    "building.retired",
+    "building.restored",
     "job.status_changed",
     ...NAME_EVENTS,
   ],
@@ -113,6 +116,12 @@ export const tickets = defineContract({
             number: Type.Integer(),
             title: Type.Optional(Type.String()),
             reporterId: nullable(Id),
+            unitId: Type.Optional(
+              described(
+                Id,
+                "The unit whose residents are told of a visit, because none of them follows the ticket.",
+              ),
+            ),
             caretakerIds: Type.Array(Id),
           }),
           { description: "The main ticket comes first." },
@@ -192,6 +201,7 @@ export const tickets = defineContract({
         id: Id,
         name: FileName,
         sha256: Sha256,
+        toFormerReporter,
         notify: Type.Optional(
           Type.Boolean({
             description:
@@ -204,7 +214,7 @@ export const tickets = defineContract({
         "/tickets/{id}/attachments",
         "/tickets/{ticketId}/attachments/{id}",
         {
-          query: ["name", "notify"],
+          query: ["name", "notify", "toFormerReporter"],
           perMinute: 60,
           upload: {
             maxBytes: 10 * 1024 * 1024,
@@ -250,6 +260,7 @@ export const tickets = defineContract({
         body: Description,
         visibility: Type.Optional(VisibilitySchema),
         isEmergency,
+        toFormerReporter,
         keepMerged: IgnoredFlag,
       },
       result: CommentSchema,

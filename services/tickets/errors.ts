@@ -12,6 +12,11 @@ export const DangerOpenError = conflict(
   "DANGER_OPEN",
   "A reported danger has reopened the ticket, so only the staff can close it. If the danger is over, say so in a comment.",
 );
+export const ReadersUnclearError = invalid(
+  "READERS_UNCLEAR",
+  "A reporter has moved out, and has written since. Should they read this comment? Send toFormerReporter as true or false.",
+  at("/toFormerReporter", "is required"),
+);
 export const NotYourStepError = forbidden(
   "STAFF_ONLY",
   (what: string) => `Only the building's staff can ${what}.`,

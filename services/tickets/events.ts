@@ -4,12 +4,13 @@ import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { type Danger, isEmergency } from "#shared/danger/kinds";
 import { aggregateOf } from "#shared/fields";
+import type { AttachmentDoc } from "./attachments.ts";
 import { reportedTextFields } from "./contract-events.ts";
 import { findAlarmDanger } from "./danger.ts";
 import {
+  belongsToBuilding,
   type CommentDoc,
   hasDifferentVisit,
-  isForCaller,
   type TicketDoc,
 } from "./model.ts";
 import type { ClockName } from "./sla.ts";
@@ -25,9 +26,10 @@ const buildTicketFields = (ticket: TicketDoc) => ({
  * Returns the reporter and the title for an event. The title is left out if the reporter has deleted their account,
  * because nothing would erase this new copy of their text.
  */
-export const pickReporterAndTitle = ({ reporterId, title }: TicketDoc) => ({
-  reporterId,
-  ...(reporterId !== null && { title }),
+export const pickReporterAndTitle = (ticket: TicketDoc) => ({
+  reporterId: ticket.reporterId,
+  ...(ticket.reporterId !== null && { title: ticket.title }),
+  ...(belongsToBuilding(ticket) && { isForCaller: true }),
 });
 
 function buildContentFields(ticket: TicketDoc) {
@@ -44,7 +46,7 @@ function buildContentFields(ticket: TicketDoc) {
     category,
     priority,
     ...textFields,
-    ...(isForCaller(ticket) && { isForCaller: true }),
+    ...(belongsToBuilding(ticket) && { isForCaller: true }),
     ...(ticket.deniedDangers && { isDangerDenied: true }),
   };
 }
@@ -93,7 +95,10 @@ export function publishUpdated(
   ticket: TicketDoc,
   actorId: string,
   before = ticket,
-  extraFields: Pick<PayloadOf<"ticket.updated">, "separated" | "cancelledJob"> = {},
+  extraFields: Pick<
+    PayloadOf<"ticket.updated">,
+    "separated" | "cancelledJob" | "newResident"
+  > = {},
 ): void {
   const { reporterId, status, reporterLeft } = ticket;
   const visitFields = hasDifferentVisit(before, ticket) && {
@@ -165,6 +170,8 @@ export function publishUnassigned(
       formerAssigneeId,
       actorId,
       reason,
+      ...(ticket.visitAt &&
+        ticket.visitAt > tx.now && { visitAt: ticket.visitAt.toISOString() }),
       ...(isBulk && { isBulk }),
     },
     aggregateOf(ticket),
@@ -188,6 +195,7 @@ export function publishStatusChange(
     to: after.status,
     reason,
     actorId,
+    ...(after.reporterLeft && { reporterLeft: true }),
     ...(isBulk && { isBulk }),
     ...(after.mergedInto && {
       follows:
@@ -270,6 +278,7 @@ interface ReplyAudience {
 
 function buildReplyFields(
   ticket: TicketDoc,
+  { toFormerReporter }: CommentDoc | AttachmentDoc,
   authorId: string,
   { watcherIds, main: mainTicket }: ReplyAudience,
 ) {
@@ -280,6 +289,9 @@ function buildReplyFields(
     ...pickReporterAndTitle(ticket),
     assigneeId: ticket.assigneeId,
     contractorId: findContractorId(ticket),
+    ...(ticket.reporterLeft &&
+      authorId !== ticket.reporterId &&
+      !toFormerReporter && { isHiddenFromReporter: true }),
     ...(watcherIds && { watcherIds }),
     ...(mainTicket && {
       main: {
@@ -303,7 +315,7 @@ export function publishComment(
     "ticket_comment.created",
     {
       commentId: comment._id,
-      ...buildReplyFields(ticket, authorId, audience),
+      ...buildReplyFields(ticket, comment, authorId, audience),
       ...(comment.copyOf && { copyOf: comment.copyOf }),
       ...(comment.deniedDangers && { isDangerDenied: true }),
     },
@@ -314,13 +326,16 @@ export function publishComment(
 export function publishPhotos(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
-  attachmentId: string,
+  attachment: AttachmentDoc,
   authorId: string,
   audience: ReplyAudience,
 ): void {
   tx.publish(
     "ticket_photos.created",
-    { attachmentId, ...buildReplyFields(ticket, authorId, audience) },
-    { aggregateId: attachmentId, aggregateVersion: 1 },
+    {
+      attachmentId: attachment._id,
+      ...buildReplyFields(ticket, attachment, authorId, audience),
+    },
+    { aggregateId: attachment._id, aggregateVersion: 1 },
   );
 }

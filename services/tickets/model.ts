@@ -87,6 +87,8 @@ export interface TicketDoc extends ResourceDoc {
   /** The member of staff who created the ticket on behalf of a resident. */
   recordedById?: string | null;
   caller?: Caller | null;
+  /** Whether staff have recorded the ticket for the building. Read it with `belongsToBuilding`. */
+  isForBuilding?: boolean;
   /** The team that is responsible for the ticket. */
   teamId?: string | null;
   assigneeId: string | null;
@@ -122,6 +124,10 @@ export interface TicketDoc extends ResourceDoc {
   hintRevisions?: Partial<Record<"flagged" | "summary", number>>;
   /** True if the reporter has moved out of the ticket's unit, or out of the building. `reporter-home.ts` computes it. */
   reporterLeft: boolean;
+  /** Since when `reporterLeft` is true. Read it with `getLeavingTime`. */
+  reporterLeftAt?: Date | null;
+  /** True if the reporter has moved out, and has sent a message since. */
+  hasWrittenSinceLeaving?: boolean;
   /** The units out of which the reporter has moved since the ticket was created. */
   formerUnitIds?: string[];
   /** When `reporterLeft` was last compared with the reporter's residencies. It is absent in tickets from earlier releases. */
@@ -189,19 +195,21 @@ export const listAllowedStatuses = (
     : (REPORTER_TRANSITIONS[ticket.status] ?? []);
 
 /**
- * Returns true if a member of staff has created the ticket for somebody who phoned and has no account (the `caller`).
- * The member of staff is then stored as the reporter, but does not get a reporter's access to the ticket.
+ * Returns true if a member of staff has recorded the ticket for a caller, or about a place where they don't live. The
+ * member of staff is then stored as the reporter, but does not get a reporter's access to the ticket.
  */
-export const isForCaller = (
-  ticket: Pick<TicketDoc, "caller" | "recordedById">,
-): boolean => Boolean(ticket.caller) && !ticket.recordedById;
-export const NOT_FOR_CALLER = { $nor: [{ caller: { $ne: null }, recordedById: null }] };
+export const belongsToBuilding = (ticket: TicketDoc): boolean =>
+  Boolean(ticket.isForBuilding || (ticket.caller && !ticket.recordedById));
+export const NOT_FOR_BUILDING = {
+  $nor: [{ isForBuilding: true }, { caller: { $ne: null }, recordedById: null }],
+};
 
-export const canSee = (
-  actor: Actor,
-  ticket: Pick<TicketDoc, "reporterId" | "buildingId" | "caller" | "recordedById">,
-): boolean =>
-  (isPerson(actor, ticket.reporterId) && !isForCaller(ticket)) ||
+/** Returns true if no resident follows the ticket as its reporter. The unit's residents are then told of visits. */
+export const lacksResident = (ticket: TicketDoc): boolean =>
+  ticket.reporterLeft || ticket.reporterId === null || belongsToBuilding(ticket);
+
+export const canSee = (actor: Actor, ticket: TicketDoc): boolean =>
+  (isPerson(actor, ticket.reporterId) && !belongsToBuilding(ticket)) ||
   isStaffOf(actor, ticket.buildingId);
 
 /**
@@ -218,18 +226,6 @@ export const canWorkOn = (actor: Actor, ticket: TicketDoc): boolean =>
 export const canReadDuplicates = (actor: Actor, ticket: TicketDoc): boolean =>
   isStaffOf(actor, ticket.buildingId) ||
   worksOnJob(actor, ticket.buildingId, ticket.work);
-
-/**
- * Returns false for a reporter who has moved out and is not on the staff, because they must not learn who visits the
- * unit, or when.
- */
-export const canSeeVisits = (
-  actor: Actor | null | undefined,
-  ticket: TicketDoc,
-): boolean =>
-  !ticket.reporterLeft ||
-  (!!actor &&
-    (!isPerson(actor, ticket.reporterId) || isStaffOf(actor, ticket.buildingId)));
 
 /**
  * The parameters of `tickets.create` that are copied into the ticket. The type is derived from the action, so a new
@@ -255,6 +251,7 @@ export interface TicketOrigin
         | "source"
         | "recordedById"
         | "caller"
+        | "isForBuilding"
         | "teamId"
         | "assigneeId"
         | "targets"
@@ -526,6 +523,8 @@ export interface CommentDoc extends ResourceDoc {
   visibility: Visibility;
   /** Set if this comment was copied from a main ticket to its duplicate. It is the id of the original comment. */
   copyOf?: string;
+  /** Set if staff have addressed the comment to reporters who have moved out, too. */
+  toFormerReporter?: true;
   /**
    * Set if the reporter tried to cancel a ticket that reports a danger. The ticket stayed open, and this comment holds
    * the reporter's reason.

@@ -6,6 +6,7 @@
 import type { Tx } from "#backbone";
 import { type Actor, isStaffOf } from "#shared/actor";
 import type { TicketDoc } from "./model.ts";
+import { noteMessageOfFormerReporter } from "./reporter-home.ts";
 import { clearReplyMarks, setReplyMark } from "./repository.ts";
 
 /**
@@ -20,6 +21,7 @@ export async function updateAwaitsReply(
 ): Promise<void> {
   const { _id, reporterId, buildingId, mergedInto } = ticket;
   const isByReporter = author.userId === reporterId && !isStaffOf(author, buildingId);
+  if (isByReporter) await noteMessageOfFormerReporter(tx, ticket);
   if (!isByReporter && !mergedInto) return clearReplyMarks(tx, _id);
   await setReplyMark(tx, _id, _id, isByReporter);
   // Staff see a duplicate's mark on its main ticket. The other reporters can't read an answer on the duplicate, so

@@ -1,9 +1,10 @@
 /**
- * Computes `reporterLeft`, which hides visits from a reporter who has moved out. The flag is computed again whenever
+ * Computes `reporterLeft`, which hides visits and later messages from a reporter who has moved out. The flag is computed again whenever
  * the reporter's residencies or the ticket's place change, so it ends when a move-out is undone.
  */
 import type { Call, Tx } from "#backbone";
-import { isForCaller, type TicketDoc } from "./model.ts";
+import { getLeavingTime } from "./former-reporter.ts";
+import { belongsToBuilding, type TicketDoc } from "./model.ts";
 import { tickets } from "./repository.ts";
 
 /** Earlier releases stored only the flag, which they set when the reporter moved out of the ticket's own unit. */
@@ -21,7 +22,7 @@ const listFormerUnitIds = ({
  */
 function hasReporterLeft(ticket: TicketDoc, homeIds: readonly string[]): boolean {
   const { unitId, formerUnitIds = [] } = ticket;
-  if (formerUnitIds.length === 0 || isForCaller(ticket)) return false;
+  if (formerUnitIds.length === 0 || belongsToBuilding(ticket)) return false;
   return (
     homeIds.length === 0 || (formerUnitIds.includes(unitId) && !homeIds.includes(unitId))
   );
@@ -34,15 +35,26 @@ export async function loadHomeIds(
   return userId ? (await call("residency.homes", { userId, buildingId })).unitIds : [];
 }
 
-/** Returns the fields that say whether the reporter has left the ticket's new unit or common area. */
-export function buildFieldsForPlace(
+/** Returns the fields that say whether, and since when, the reporter has left the ticket's unit or common area. */
+export function buildLeavingFields(
   ticket: TicketDoc,
-  unitId: string,
   homeIds: readonly string[],
-): Pick<TicketDoc, "reporterLeft" | "formerUnitIds"> {
-  const formerUnitIds = listFormerUnitIds(ticket);
+  now: Date,
+  {
+    unitId = ticket.unitId,
+    leftUnitId,
+  }: { unitId?: string; leftUnitId?: string | undefined },
+) {
+  const formerUnitIds = [
+    ...new Set([...listFormerUnitIds(ticket), ...(leftUnitId ? [leftUnitId] : [])]),
+  ];
   const reporterLeft = hasReporterLeft({ ...ticket, unitId, formerUnitIds }, homeIds);
-  return { reporterLeft, formerUnitIds };
+  return {
+    formerUnitIds,
+    reporterLeft,
+    reporterLeftAt: reporterLeft ? (getLeavingTime(ticket) ?? now) : null,
+    hasWrittenSinceLeaving: reporterLeft && Boolean(ticket.hasWrittenSinceLeaving),
+  };
 }
 
 /**
@@ -55,16 +67,28 @@ export async function saveReporterLeft(
   ticket: TicketDoc,
   homeIds: readonly string[],
   leftUnitId?: string,
+  movedAt = tx.now,
 ): Promise<void> {
-  const formerUnitIds = [
-    ...new Set([...listFormerUnitIds(ticket), ...(leftUnitId ? [leftUnitId] : [])]),
-  ];
-  const reporterLeft = hasReporterLeft({ ...ticket, formerUnitIds }, homeIds);
+  const fields = buildLeavingFields(ticket, homeIds, movedAt, { leftUnitId });
   await tickets(tx).updateOne(
     { _id: ticket._id },
     {
-      $set: { reporterLeft, formerUnitIds, residencyCheckedAt: tx.now },
-      $inc: { version: reporterLeft === ticket.reporterLeft ? 0 : 1 },
+      $set: { ...fields, residencyCheckedAt: tx.now },
+      $inc: { version: fields.reporterLeft === ticket.reporterLeft ? 0 : 1 },
     },
   );
+}
+
+/**
+ * Records that the reporter has written, if they have moved out. The main ticket gets a new version too, because it
+ * shows this fact about its duplicates. Call it after the transaction's last `saveTicket`.
+ */
+export async function noteMessageOfFormerReporter(
+  tx: Tx<"tickets">,
+  { _id, reporterLeft, hasWrittenSinceLeaving, mergedInto }: TicketDoc,
+): Promise<void> {
+  if (!reporterLeft || hasWrittenSinceLeaving) return;
+  const $inc = { version: 1 };
+  await tickets(tx).updateOne({ _id }, { $set: { hasWrittenSinceLeaving: true }, $inc });
+  if (mergedInto) await tickets(tx).updateOne({ _id: mergedInto.id }, { $inc });
 }

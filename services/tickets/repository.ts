@@ -5,6 +5,7 @@ import type { Actor } from "#shared/actor";
 import { type DbOrTx, declareCollection } from "#shared/mongo/collection";
 import { overwrite } from "#shared/mongo/save";
 import { buildDeskFields } from "./desk/desk.ts";
+import { buildReporterFilter, isFormerReporter } from "./former-reporter.ts";
 import { buildHistoryEntry, type ChangeCause, history } from "./history.ts";
 import {
   buildReplyMark,
@@ -21,11 +22,13 @@ export const TICKETS = "tickets";
 
 export const comments = declareCollection<CommentDoc>("comments");
 export const tickets = declareCollection<TicketDoc>(TICKETS);
-const counters = declareCollection<CounterDoc>("counters");
+export const counters = declareCollection<CounterDoc>("counters");
 
 interface CounterDoc {
   _id: string;
   value: number;
+  /** The number of the last ticket that `earlier-recordings.ts` has checked. */
+  checked?: number;
 }
 
 /**
@@ -182,7 +185,10 @@ export const buildReadableFilter = async (
 ): Promise<TicketIdFilter> =>
   canReadDuplicates(actor, ticket)
     ? buildFilterWithDuplicates(db, ticket._id)
-    : { ticketId: ticket._id };
+    : {
+        ticketId: ticket._id,
+        ...(isFormerReporter(actor, ticket) && buildReporterFilter([ticket])),
+      };
 
 /**
  * Returns the filter for the ticket's attachments that the actor may read.

@@ -84,6 +84,15 @@ export const isEmergency = Type.Optional(
 export const IgnoredFlag = Type.Optional(
   Type.Boolean({ deprecated: true, description: "Has no effect." }),
 );
+export const toFormerReporter = Type.Optional(
+  Type.Boolean({
+    description:
+      "True if reporters who have moved out read this too. Only staff can decide that, and must say true or false for a comment once such a reporter has written.",
+  }),
+);
+const hasWrittenSinceLeaving = Type.Optional(
+  Type.Boolean({ description: "The reporter has moved out, and has written since." }),
+);
 const deniedDanger = Type.Optional(
   described(
     AdviceSchema,
@@ -99,6 +108,8 @@ export const DuplicateSchema = Type.Object({
   status: StatusSchema,
   unitName: Type.String(),
   reporterName: PersonName,
+  reporterLeft: Type.Optional(Type.Boolean()),
+  hasWrittenSinceLeaving,
   caller: nullable(CallerSchema),
   deniedDanger,
   updatedAt: Time,
@@ -131,6 +142,17 @@ export const TicketSchema = Type.Object({
   ),
   recordedByName: nullable(Type.String()),
   caller: nullable(CallerSchema),
+  isForBuilding: Type.Optional(
+    Type.Boolean({
+      description:
+        "True if staff have recorded the ticket for the building. `reporterId` is then that member of staff, who has no rights as a reporter.",
+    }),
+  ),
+  isBuildingRetired: Type.Optional(
+    Type.Boolean({
+      description: "True if the building is retired. Only in `GET /tickets?own=true`.",
+    }),
+  ),
   teamId: nullable(Id),
   teamName: nullable(Type.String()),
   assigneeId: nullable(Id),
@@ -174,6 +196,7 @@ export const TicketSchema = Type.Object({
     Type.String({ description: "A summary of the ticket, written by AI." }),
   ),
   reporterLeft: Type.Boolean({ description: "The reporter has moved out of the unit." }),
+  hasWrittenSinceLeaving,
   jobId: nullable(
     described(
       Id,
@@ -236,6 +259,7 @@ export const CommentSchema = Type.Object({
   authorName: PersonName,
   body: Type.String(),
   visibility: VisibilitySchema,
+  toFormerReporter,
   isWithdrawal: Type.Optional(
     Type.Boolean({
       description:

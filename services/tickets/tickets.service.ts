@@ -9,6 +9,7 @@ import { DailyLimit } from "./daily-limit.ts";
 import { ensureViewIndexes } from "./desk/views.ts";
 import { backfillJobStates, scheduleJobStateBackfill } from "./earlier-jobs.ts";
 import { checkEarlierMoveOuts, scheduleMoveOutCheck } from "./earlier-move-outs.ts";
+import { checkEarlierRecordings, scheduleRecordingCheck } from "./earlier-recordings.ts";
 import { onAi } from "./handlers/on-ai.ts";
 import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
 import { onDangerFound } from "./handlers/on-danger-found.ts";
@@ -24,6 +25,11 @@ import { upgradeDesk } from "./migrations/upgrade-desk.ts";
 import { backfillAwaitsReply } from "./migrations/upgrade-reply-marks.ts";
 import { upgradeTickets } from "./migrations/upgrade-tickets.ts";
 import { TICKETS } from "./repository.ts";
+import {
+  copyRetiredBuildings,
+  onRetirement,
+  scheduleRetiredBuildings,
+} from "./retired-buildings.ts";
 import { ensureTeamIndexes } from "./teams/team.ts";
 import { ticketTimers } from "./timer-jobs.ts";
 
@@ -52,11 +58,20 @@ export default domain(tickets, {
     );
     await scheduleJobStateBackfill(backbone);
     await scheduleMoveOutCheck(backbone);
+    await scheduleRecordingCheck(backbone);
+    await scheduleRetiredBuildings(backbone);
   },
   deps: ({ backbone }) => ({
     dailyLimit: new DailyLimit(backbone.env.RATE_LIMIT_PER_MINUTE),
   }),
-  jobs: [...ticketTimers, recalculateTickets, backfillJobStates, checkEarlierMoveOuts],
+  jobs: [
+    ...ticketTimers,
+    recalculateTickets,
+    backfillJobStates,
+    checkEarlierMoveOuts,
+    checkEarlierRecordings,
+    copyRetiredBuildings,
+  ],
   actions,
   handlers: {
     ...createNameHandlers<"tickets">(),
@@ -66,6 +81,7 @@ export default domain(tickets, {
     ...onUserDeleted,
     ...onRoleChanged,
     ...onResident,
+    ...onRetirement,
     ...onJob,
   },
 });

@@ -20,6 +20,7 @@ import {
   type TicketDoc,
 } from "./model.ts";
 import { saveTicket, tickets } from "./repository.ts";
+import { loadRetiredIds } from "./retired-buildings.ts";
 import { isRunning } from "./sla.ts";
 import { handleStatusChange } from "./status-effects.ts";
 import type { SlaTimer, StatusTimer } from "./timers.ts";
@@ -91,6 +92,7 @@ export const ticketTimers = [
     const { escalation } =
       (await serviceSettings(tx).findOne({ _id: ticket.buildingId })) ??
       buildDefaultSettings(ticket.buildingId);
+    if ((await loadRetiredIds(tx)).includes(ticket.buildingId)) return;
     publishBreach(tx, after, clock, escalation.length > 0);
     await tx.schedule(...buildEscalationJobs(after, clock, escalation));
   }),

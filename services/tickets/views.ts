@@ -7,8 +7,9 @@ import { translateReason } from "#shared/reasons";
 import { viewOf } from "#shared/view";
 import { chooseWork } from "./contractor.ts";
 import { viewDanger, viewDeniedDanger } from "./danger.ts";
+import { getLeavingTime, redactTicket } from "./former-reporter.ts";
 import { loadDuplicateJobs } from "./merging/duplicate-jobs.ts";
-import { type CommentDoc, canSeeVisits, type TicketDoc } from "./model.ts";
+import { belongsToBuilding, type CommentDoc, type TicketDoc } from "./model.ts";
 import { CommentSchema, DuplicateSchema, TicketSchema } from "./schemas.ts";
 import { CLOCKS } from "./sla.ts";
 import { DONE_STATUSES } from "./states.ts";
@@ -19,10 +20,9 @@ import { DONE_STATUSES } from "./states.ts";
  */
 const TicketWithoutReplyFlag = Type.Omit(TicketSchema, ["awaitsReply"]);
 
-/** The third argument is the ticket's duplicates that have a marketplace job, because a main ticket shows those jobs too. */
-export const viewTicket = viewOf(
+const viewWholeTicket = viewOf(
   TicketWithoutReplyFlag,
-  (ticket: TicketDoc, names: Names, duplicates: readonly TicketDoc[] = []) => ({
+  (ticket: TicketDoc, names: Names, duplicates: readonly TicketDoc[]) => ({
     buildingName: names.place(ticket.buildingId),
     unitName: names.place(ticket.unitId),
     reporterName: names.person(ticket.reporterId),
@@ -31,6 +31,7 @@ export const viewTicket = viewOf(
     recordedById: ticket.recordedById ?? null,
     recordedByName: ticket.recordedById ? names.person(ticket.recordedById) : null,
     caller: ticket.caller ?? null,
+    isForBuilding: belongsToBuilding(ticket),
     teamId: ticket.teamId ?? null,
     teamName: ticket.teamId ? names.place(ticket.teamId) : null,
     assigneeName: ticket.assigneeId && names.person(ticket.assigneeId),
@@ -47,10 +48,9 @@ export const viewTicket = viewOf(
     }),
     // A finished ticket shows no visit, even if one is stored. A node of an earlier release may have ended the ticket
     // without removing the visit.
-    visitAt:
-      canSeeVisits(names.reader, ticket) && !DONE_STATUSES.includes(ticket.status)
-        ? (ticket.visitAt?.toISOString() ?? null)
-        : null,
+    visitAt: DONE_STATUSES.includes(ticket.status)
+      ? null
+      : (ticket.visitAt?.toISOString() ?? null),
     jobId: chooseWork([ticket, ...duplicates])?.jobId ?? null,
     mergedInto: ticket.mergedInto ?? null,
     incident: ticket.incident ?? null,
@@ -58,6 +58,13 @@ export const viewTicket = viewOf(
     ...viewDeniedDanger(ticket, names.locale),
   }),
 );
+
+/** @param duplicates the ticket's duplicates that have a marketplace job, because a main ticket shows those jobs too */
+export const viewTicket = (
+  ticket: TicketDoc,
+  names: Names,
+  duplicates: readonly TicketDoc[] = [],
+) => viewWholeTicket(redactTicket(ticket, names.reader), names, duplicates);
 
 /** Returns the view of a ticket that the transaction has changed. */
 export const loadTicketView = async (
@@ -69,6 +76,7 @@ export const loadTicketView = async (
 export const viewDuplicate = viewOf(DuplicateSchema, (doc: TicketDoc, names: Names) => ({
   unitName: names.place(doc.unitId),
   reporterName: names.person(doc.reporterId),
+  reporterLeft: getLeavingTime(doc) !== undefined,
   caller: doc.caller ?? null,
   ...viewDeniedDanger(doc, names.locale),
 }));

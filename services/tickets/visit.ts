@@ -4,9 +4,10 @@
  */
 import type { Tx } from "#backbone";
 import { revise } from "#shared/revise";
+import { getUnfinishedIndexName } from "./desk/indexes.ts";
 import { publishUpdated } from "./events.ts";
-import { hasDifferentVisit, type TicketDoc } from "./model.ts";
-import { loadActiveDuplicates, saveTicket } from "./repository.ts";
+import { hasDifferentVisit, lacksResident, type TicketDoc } from "./model.ts";
+import { loadActiveDuplicates, saveTicket, tickets } from "./repository.ts";
 
 /**
  * Copies the main ticket's visit time to its duplicates, if that time has changed.
@@ -27,6 +28,29 @@ export async function copyVisitToDuplicates(
     await saveTicket(tx, duplicate, updatedDuplicate, { actorId });
     publishUpdated(tx, updatedDuplicate, actorId, duplicate);
   }
+}
+
+/** Tells a unit's new resident of the visits that were planned there before, for tickets that the resident can't read. */
+export async function announceVisits(
+  tx: Tx<"tickets">,
+  { userId, buildingId, unitId }: { userId: string; buildingId: string; unitId: string },
+): Promise<void> {
+  const visitedTickets = await tickets(tx)
+    .find(
+      {
+        buildingId,
+        unitId,
+        status: { $in: ["open", "in_progress", "deferred"] },
+        visitAt: { $gt: tx.now },
+      },
+      { hint: getUnfinishedIndexName("created") },
+    )
+    .toArray();
+  for (const ticket of visitedTickets)
+    if (ticket.visitAt && lacksResident(ticket))
+      publishUpdated(tx, ticket, "system:tickets", ticket, {
+        newResident: { userId, visitAt: ticket.visitAt.toISOString() },
+      });
 }
 
 export const hasLostVisit = (before: TicketDoc, after: TicketDoc): boolean =>

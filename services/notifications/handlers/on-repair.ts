@@ -5,10 +5,15 @@
 
 import type { Call, IncomingEvent, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
-import { findBuilding, findManagers, findStaff } from "../directory/directory.ts";
+import {
+  findAudience,
+  findBuilding,
+  findManagers,
+  findStaff,
+} from "../directory/directory.ts";
 import { type AddressedNotice, notify } from "../planning/notify.ts";
 import { findCustomers } from "../planning/order-recipients.ts";
-import type { VisitTemplate } from "../templates/visits.ts";
+import type { Visit, VisitTemplate } from "../templates/visits.ts";
 import { isImpartial, type onJob } from "./on-job.ts";
 
 type JobStatusEvent = IncomingEvent<"job.status_changed">;
@@ -32,6 +37,24 @@ export const findTimeZone = async (
   tx: Tx<"notifications">,
   buildingId: string,
 ): Promise<string> => (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
+
+export const findUnitResidents = (
+  tx: Tx<"notifications">,
+  { payload, timestamp }: { payload: { buildingId: string }; timestamp: Date },
+  unitIds: string[],
+): Promise<string[]> =>
+  findAudience(tx, payload.buildingId, { type: "unit", unitIds, roles: [] }, timestamp);
+
+/** Builds the notice of a visit for residents who can't read its ticket. It has neither the ticket's title nor a link. */
+export const buildUnitNotice = (
+  template: VisitTemplate,
+  { title: _, ...visit }: Visit,
+  buildingId: string,
+) => ({
+  template,
+  variables: { ...visit, isForUnit: true },
+  buildingId,
+});
 
 const createVisitHandler =
   (template: VisitTemplate): JobHandler<VisitEvent> =>
@@ -79,6 +102,15 @@ const createVisitHandler =
         titleBy: reporterId,
         ...(providerUserId !== null && { namedId: providerUserId }),
       };
+    });
+    const unitIds = tickets.flatMap(({ unitId }) => unitId ?? []);
+    const visit = { number: mainTicket.number, name, startsAt, endsAt, timeZone };
+    notices.push({
+      ...buildUnitNotice(template, visit, buildingId),
+      to: (await findUnitResidents(tx, event, unitIds)).filter(
+        (id) => !notifiedIds.has(id),
+      ),
+      ...(providerUserId !== null && { namedId: providerUserId }),
     });
     await notify(tx, event, ...notices);
   };

@@ -9,8 +9,13 @@ import {
 } from "../planning/notify.ts";
 import { loadTicketPeople } from "../planning/ticket-recipients.ts";
 import { loadNameLookup } from "../repository.ts";
-import type { TicketName } from "../templates/visits.ts";
-import { findTimeZone, isStartedByJob } from "./on-repair.ts";
+import type { TicketName, Visit } from "../templates/visits.ts";
+import {
+  buildUnitNotice,
+  findTimeZone,
+  findUnitResidents,
+  isStartedByJob,
+} from "./on-repair.ts";
 
 const toSubject = (ticketId: string) => ({ type: "ticket", id: ticketId }) as const;
 
@@ -74,7 +79,8 @@ async function notifyOfReply(
   tx: Tx<"notifications">,
 ): Promise<void> {
   const { payload } = event;
-  const { ticketId, authorId, reporterId, contractorId, number, main } = payload;
+  const { ticketId, authorId, contractorId, number, main } = payload;
+  const reporterId = payload.isHiddenFromReporter ? null : payload.reporterId;
   const name = (await loadNameLookup(tx, [authorId]))(authorId);
   const buildNotice = (
     id: string,
@@ -110,25 +116,36 @@ async function notifyOfReply(
 
 type UpdateEvent = IncomingEvent<"ticket.updated">;
 
+const describeStaffVisit = async (
+  tx: Tx<"notifications">,
+  event: UpdateEvent,
+  startsAt: string,
+): Promise<Visit> => ({
+  ...describeTicket(event),
+  name: null,
+  isByStaff: true,
+  startsAt,
+  endsAt: startsAt,
+  timeZone: await findTimeZone(tx, event.payload.buildingId),
+});
+
 /**
- * Notifies the reporter and the assignee when the time of a visit is set, changed or removed. Nobody is notified if the
- * removed visit was in the past.
+ * Notifies the reporter and the assignee when the time of a visit is set, changed or removed. If no resident follows the
+ * ticket, the unit's residents are notified too. Nobody is notified if the removed visit was in the past.
  */
 async function notifyOfVisit(tx: Tx<"notifications">, event: UpdateEvent): Promise<void> {
-  const { ticketId, buildingId, reporterId, actorId } = event.payload;
+  const { ticketId, buildingId, unitId, reporterId, isForCaller, actorId } =
+    event.payload;
   if (!event.payload.visit) return;
   const { from, to, assigneeId, reporterLeft } = event.payload.visit;
   const upcomingStart = from !== null && new Date(from) > event.timestamp ? from : null;
   const startsAt = to ?? upcomingStart;
   if (startsAt === null) return;
-  const visit = {
-    ...describeTicket(event),
-    name: null,
-    isByStaff: true,
-    startsAt,
-    endsAt: startsAt,
-    timeZone: await findTimeZone(tx, buildingId),
-  };
+  const visit = await describeStaffVisit(tx, event, startsAt);
+  const residentIds =
+    reporterLeft || isForCaller || !reporterId
+      ? await findUnitResidents(tx, event, [unitId])
+      : [];
   const template =
     to === null ? "visit_cancelled" : upcomingStart ? "visit_moved" : "visit_booked";
   const notice = { template, except: actorId, subject: toSubject(ticketId) } as const;
@@ -141,7 +158,24 @@ async function notifyOfVisit(tx: Tx<"notifications">, event: UpdateEvent): Promi
       to: [assigneeId === reporterId ? null : assigneeId],
       variables: { ...visit, isForVisitor: true },
     },
+    {
+      ...buildUnitNotice(template, visit, buildingId),
+      to: residentIds.filter((id) => ![reporterId, assigneeId, actorId].includes(id)),
+    },
   );
+}
+
+async function notifyNewResident(
+  tx: Tx<"notifications">,
+  event: UpdateEvent,
+): Promise<void> {
+  const { buildingId, newResident } = event.payload;
+  if (!newResident) return;
+  const visit = await describeStaffVisit(tx, event, newResident.visitAt);
+  await notify(tx, event, {
+    ...buildUnitNotice("visit_booked", visit, buildingId),
+    to: [newResident.userId],
+  });
 }
 
 /** Tells the people who expected a provider that the provider is not coming, if the ticket has kept its status. */
@@ -270,15 +304,16 @@ export const onTicket = {
   },
   /**
    * Notifies the managers, who must find another assignee. The former assignee gets no notification of their own, even
-   * if a colleague unassigned them.
+   * if a colleague unassigned them. A manager who has removed the assignee from the staff is told only of a visit.
    */
   "ticket.unassigned": async (event, tx) => {
-    const { ticketId, buildingId, actorId, reason } = event.payload;
+    const { ticketId, buildingId, actorId, reason, visitAt = null } = event.payload;
+    const timeZone = await findTimeZone(tx, buildingId);
     await notify(tx, event, {
       to: await findManagers(tx, buildingId),
-      except: actorId,
+      except: visitAt && reason !== "by_staff" ? null : actorId,
       template: "ticket_unassigned",
-      variables: { ...describeTicket(event), reason },
+      variables: { ...describeTicket(event), reason, visitAt, timeZone },
       subject: toSubject(ticketId),
     });
   },
@@ -322,25 +357,36 @@ export const onTicket = {
       follows,
     } = event.payload;
     const staff = await findResponsibleStaff(tx, event.payload);
-    await notify(tx, event, {
+    const notice = {
       // `follows` is set if this ticket is a duplicate whose status was copied from its main ticket. `coveredFor` then
       // lists who gets no e-mail: the staff, because they work on the main ticket, and during the merge also the
       // reporter, who gets an e-mail about the merge.
-      coveredBy: follows !== undefined && "ticket_merged",
+      coveredBy: follows !== undefined && ("ticket_merged" as const),
       coveredFor:
         follows === "merge"
           ? [reporterId, ...staff]
           : staff.filter((id) => id !== reporterId),
-      template: "ticket_status_changed",
-      variables: { ...describeTicket(event), to, reason, resolution },
+      template: "ticket_status_changed" as const,
       reasonBy: actorId,
-      to: [reporterId, ...staff],
       except: actorId,
       subject: toSubject(ticketId),
-    });
+    };
+    const status = { ...describeTicket(event), to, reason: null, resolution: null };
+    const readerIds = event.payload.reporterLeft ? staff : [reporterId, ...staff];
+    await notify(
+      tx,
+      event,
+      { ...notice, to: readerIds, variables: { ...status, reason, resolution } },
+      {
+        ...notice,
+        to: readerIds.some((id) => id === reporterId) ? [] : [reporterId],
+        variables: status,
+      },
+    );
   },
   "ticket.updated": async (event, tx) => {
     await notifyOfVisit(tx, event);
+    await notifyNewResident(tx, event);
     await notifyOfCancelledJob(tx, event);
     await notifyOfSeparation(tx, event);
   },

@@ -99,7 +99,13 @@ export const SAMPLES: TemplateVariables = {
   ticket_created: { number: 7, title: "Leaking tap" },
   ticket_reported: { number: 7, title: "Leaking tap", priority: "high", name: "Ned" },
   ticket_assigned: { number: 7, title: "Leaking tap" },
-  ticket_unassigned: { number: 7, title: "Leaking tap", reason: "role_ended" },
+  ticket_unassigned: {
+    number: 7,
+    title: "Leaking tap",
+    reason: "role_ended",
+    visitAt: "2030-03-02T08:00:00.000Z",
+    timeZone: "Europe/Berlin",
+  },
   ticket_overdue: {
     number: 7,
     title: "Leaking tap",

@@ -109,7 +109,11 @@ export interface TemplateVariables
     name: string | null;
   };
   ticket_assigned: TicketName;
-  ticket_unassigned: TicketName & { reason: string };
+  ticket_unassigned: TicketName & {
+    reason: string;
+    visitAt?: string | null;
+    timeZone?: string;
+  };
   ticket_overdue: TicketName & { clock: string; dueAt: string; timeZone: string };
   /** `photo` is set if the reply consists only of photos. */
   ticket_commented: TicketName & {

@@ -15,6 +15,8 @@ export interface Visit extends TicketName {
   isByStaff?: boolean;
   /** True if the recipient is the member of staff who makes the visit. */
   isForVisitor?: boolean;
+  /** True if the recipient lives in the visited unit, but can't read the ticket. */
+  isForUnit?: boolean;
   /** The provider's name. It is null if staff make the visit, or if the provider has deleted their account. */
   name: string | null;
   startsAt: string;
@@ -40,6 +42,7 @@ const sample: Visit = {
   title: "Leaking tap",
   isByStaff: false,
   isForVisitor: false,
+  isForUnit: false,
   name: "Pipes Ltd",
   startsAt: "2030-03-02T08:00:00.000Z",
   endsAt: "2030-03-02T10:00:00.000Z",

@@ -555,23 +555,23 @@ export type Messages = {
   };
   "notifications/ticket_unassigned": {
     "title": (values: { number: string | number; hasTitle: string | boolean; title: string | number }) => string;
-    "body": (values: { reason: string | boolean }) => string;
+    "body": (values: { reason: string | boolean; hasVisitAt: string | boolean; visitAt: string | number }) => string;
   };
   "notifications/verify_email": {
     "title": string;
     "body": (values: { expiresAt: string | number; link: string | number; token: string | number }) => string;
   };
   "notifications/visit_booked": {
-    "title": (values: { isByStaff: string | boolean; number: string | number; hasTitle: string | boolean; title: string | number; hasName: string | boolean; name: string | number }) => string;
-    "body": (values: { when: string | number; isForVisitor: string | boolean }) => string;
+    "title": (values: { isForUnit: string | boolean; hasName: string | boolean; name: string | number; isByStaff: string | boolean; number: string | number; hasTitle: string | boolean; title: string | number }) => string;
+    "body": (values: { when: string | number; isForUnit: string | boolean; isForVisitor: string | boolean }) => string;
   };
   "notifications/visit_cancelled": {
-    "title": (values: { isByStaff: string | boolean; number: string | number; hasTitle: string | boolean; title: string | number; hasName: string | boolean; name: string | number }) => string;
+    "title": (values: { isForUnit: string | boolean; hasName: string | boolean; name: string | number; isByStaff: string | boolean; number: string | number; hasTitle: string | boolean; title: string | number }) => string;
     "body": (values: { when: string | number }) => string;
   };
   "notifications/visit_moved": {
-    "title": (values: { isByStaff: string | boolean; number: string | number; hasTitle: string | boolean; title: string | number; hasName: string | boolean; name: string | number }) => string;
-    "body": (values: { when: string | number; isForVisitor: string | boolean }) => string;
+    "title": (values: { isForUnit: string | boolean; hasName: string | boolean; name: string | number; isByStaff: string | boolean; number: string | number; hasTitle: string | boolean; title: string | number }) => string;
+    "body": (values: { when: string | number; isForUnit: string | boolean; isForVisitor: string | boolean }) => string;
   };
   "notifications/webhook_disabled": {
     "title": (values: { host: string | number }) => string;

@@ -49,9 +49,9 @@ export async function loadOwnTickets({
     unreadSubjects.some(({ id, hasReply }) => id === ticketId && hasReply);
   // Show the newest tickets, and also older tickets that have a visit time, so that the reporter does not miss the
   // visit.
-  const shownTickets = ownTickets.filter(
-    ({ visitAt }, index) => index < MAX_ITEMS || visitAt,
-  );
+  const shownTickets = ownTickets
+    .filter(({ isBuildingRetired }) => !isBuildingRetired)
+    .filter(({ visitAt }, index) => index < MAX_ITEMS || visitAt);
   return shownTickets.map(
     ({
       id,

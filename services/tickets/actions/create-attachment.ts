@@ -1,5 +1,6 @@
 import type { Tx } from "#backbone";
 import { MalformedUploadError, newId } from "#backbone/basics";
+import { isStaffOf } from "#shared/actor";
 import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { deleteFileContent, storeFile } from "#shared/files/file";
@@ -27,7 +28,7 @@ export const createAttachment = implement("tickets.createAttachment", async (con
   const { params, actor, ifMatch, store, now, upload } = context;
   const { id: ticketId, sha256 } = params;
   if (!upload || !sha256) throw new MalformedUploadError();
-  await loadVisibleTicket(store.db, ticketId, actor);
+  const { buildingId } = await loadVisibleTicket(store.db, ticketId, actor);
   const names = await loadNames(context, { people: [actor.userId] });
   const links = createFileLinker(FILE_LINK_PATH, await loadFileSecret(store.db), now);
   const _id = newId();
@@ -38,6 +39,8 @@ export const createAttachment = implement("tickets.createAttachment", async (con
       _id,
       ticketId,
       uploaderId: actor.userId,
+      ...(params.toFormerReporter &&
+        isStaffOf(actor, buildingId) && { toFormerReporter: true }),
       ...file,
       ...versionFields,
     };

@@ -4,7 +4,7 @@ import { toReportedDanger } from "#shared/danger/kinds";
 import { implement } from "#shared/domain/implement";
 import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
 import { detectDangers } from "../danger.ts";
-import { copyToDuplicates, publishReply } from "../merging/comments.ts";
+import { sendComment } from "../merging/comments.ts";
 import {
   type CommentDoc,
   canWorkOn,
@@ -18,12 +18,12 @@ import { viewComment } from "../views.ts";
 
 export const createComment = implement("tickets.createComment", async (context) => {
   const { params, actor, ifMatch, store, now } = context;
-  const { id, body, visibility = "public", isEmergency } = params;
+  const { id, body, visibility = "public", isEmergency, toFormerReporter } = params;
   const dangers = detectDangers({ title: "", description: body });
   if (!isEmergency && dangers.length === 0)
     context.deps.dailyLimit.count("comments", actor, now);
   const versionFields = { version: 1, createdAt: now, updatedAt: now };
-  const doc: CommentDoc = {
+  const fields: CommentDoc = {
     _id: newId(),
     ticketId: id,
     authorId: actor.userId,
@@ -41,13 +41,14 @@ export const createComment = implement("tickets.createComment", async (context) 
       applyComment,
       canWorkOn,
     );
-    comments(tx).later.insertOne(doc);
     const isByStaff = isStaffOf(actor, after.buildingId);
-    if (visibility === "public") {
-      await publishReply(tx, after, doc, actor);
-      if (isByStaff || actor.userId !== after.reporterId)
-        await copyToDuplicates(tx, doc, actor.userId);
-    }
+    const doc: CommentDoc = {
+      ...fields,
+      ...(isByStaff && toFormerReporter && { toFormerReporter }),
+    };
+    comments(tx).later.insertOne(doc);
+    if (visibility === "public")
+      await sendComment(tx, after, doc, actor, toFormerReporter);
     const currentTicket = isEmergency
       ? await raiseDeclaredAlarm(tx, after, dangers, actor, names)
       : await raiseAlarmIfNew(

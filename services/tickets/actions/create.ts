@@ -72,6 +72,7 @@ export const create = implement("tickets.create", async (context) => {
     calendar: await buildCalendar(settings, site, now),
     targets: getTargets(settings),
     caller: caller ?? null,
+    isForBuilding: !recordedById && (!site.isResident || isKey(actor) || Boolean(caller)),
     ...(isEmergency === false
       ? { deniedDangers: dangers.map(toReportedDanger) }
       : buildDangerFields(dangers)),

@@ -3,8 +3,13 @@ import { implement } from "#shared/domain/implement";
 import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { attachments, FILE_LINK_PATH } from "../attachments.ts";
 import { views } from "../desk/views.ts";
-import { type Change, collectNameIds, history, viewHistoryEntry } from "../history.ts";
-import { canSeeVisits, canWorkOn, NOT_FOR_CALLER } from "../model.ts";
+import {
+  buildReporterFilter,
+  isFormerReporter,
+  redactHistoryEntry,
+} from "../former-reporter.ts";
+import { collectNameIds, history, viewHistoryEntry } from "../history.ts";
+import { canWorkOn, NOT_FOR_BUILDING } from "../model.ts";
 import { loadTicketNames } from "../names.ts";
 import { comments, tickets } from "../repository.ts";
 import { viewComment, viewTicket } from "../views.ts";
@@ -18,7 +23,7 @@ export const exportPerson = implement("tickets.exportPerson", async (context) =>
   const [actor, ownTickets, ownComments, savedViews, uploads] = await Promise.all([
     context.call("iam.getActor", { userId }),
     tickets(db)
-      .find({ reporterId: userId, ...NOT_FOR_CALLER }, oldestFirst)
+      .find({ reporterId: userId, ...NOT_FOR_BUILDING }, oldestFirst)
       .toArray(),
     comments(db).find({ authorId: userId }, oldestFirst).toArray(),
     views(db).find({ ownerId: userId }, oldestFirst).toArray(),
@@ -32,7 +37,14 @@ export const exportPerson = implement("tickets.exportPerson", async (context) =>
   const [replies, entries, ticketsOfUploads] = await Promise.all([
     comments(db)
       .find(
-        { ...onOwnTickets, visibility: "public", authorId: { $ne: userId } },
+        {
+          ...onOwnTickets,
+          visibility: "public",
+          authorId: { $ne: userId },
+          ...buildReporterFilter(
+            ownTickets.filter((ticket) => isFormerReporter(actor, ticket)),
+          ),
+        },
         oldestFirst,
       )
       .toArray(),
@@ -43,17 +55,18 @@ export const exportPerson = implement("tickets.exportPerson", async (context) =>
       .find({ _id: { $in: uploads.map(({ ticketId }) => ticketId) } })
       .toArray(),
   ]);
-  /** On other people's tickets, only the changes that explain the person's own reasons and resolutions are exported. */
-  const isExported = (ticketId: string, { field }: Change): boolean => {
-    const ticket = ownTicketsById.get(ticketId);
-    return ticket
-      ? field !== "visitAt" || canSeeVisits(actor, ticket)
-      : field === "status" || field === "resolution";
-  };
-  const ownHistory = entries.map((entry) => ({
-    ...entry,
-    changes: entry.changes.filter((change) => isExported(entry.ticketId, change)),
-  }));
+  const ownHistory = entries.map((entry) => {
+    const ticket = ownTicketsById.get(entry.ticketId);
+    if (ticket) return redactHistoryEntry(entry, ticket, actor);
+    // On other people's tickets, only the changes that explain the person's own reasons and resolutions are exported.
+    // A replaced resolution is somebody else's text.
+    const changes = entry.changes
+      .filter(({ field }) => field === "status" || field === "resolution")
+      .map((change) =>
+        change.field === "resolution" ? { ...change, from: null } : change,
+      );
+    return { ...entry, changes };
+  });
   const names = await loadTicketNames(context, ownTickets, [
     userId,
     ...replies.map(({ authorId }) => authorId),

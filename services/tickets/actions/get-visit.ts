@@ -1,13 +1,13 @@
 import { implement } from "#shared/domain/implement";
 import { createTolerantReader } from "#shared/domain/reader";
 import { chooseWork } from "../contractor.ts";
-import { canSeeVisits } from "../model.ts";
+import { isFormerReporter } from "../former-reporter.ts";
 import { loadGroup, loadVisibleTicket } from "../repository.ts";
 
 export const getVisit = implement("tickets.getVisit", async (context) => {
   const { params, actor, call, store } = context;
   const ticket = await loadVisibleTicket(store.db, params.id, actor);
-  if (!canSeeVisits(actor, ticket)) return { visit: null };
+  if (isFormerReporter(actor, ticket)) return { visit: null };
   const work = chooseWork([ticket, ...(await loadGroup(store.db, ticket))]);
   if (!work) return { visit: null };
   const job = await createTolerantReader(call).get("marketplace.visitOf", {

@@ -2,14 +2,13 @@ import { identity, mapPage } from "#backbone/contracts";
 import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { redactHistoryEntry } from "../former-reporter.ts";
 import {
-  type Change,
   collectNameIds,
   type HistoryDoc,
   history,
   viewHistoryEntry,
 } from "../history.ts";
-import { canSeeVisits } from "../model.ts";
 import { loadVisibleTicket } from "../repository.ts";
 
 export const listHistory = implement("tickets.listHistory", async (context) => {
@@ -22,9 +21,7 @@ export const listHistory = implement("tickets.listHistory", async (context) => {
     identity<HistoryDoc>,
   );
   const names = await loadNames(context, collectNameIds(page.items));
-  const isShown = ({ field }: Change): boolean =>
-    field !== "visitAt" || canSeeVisits(actor, ticket);
   return mapPage(page, (entry) =>
-    viewHistoryEntry({ ...entry, changes: entry.changes.filter(isShown) }, names),
+    viewHistoryEntry(redactHistoryEntry(entry, ticket, actor), names),
   );
 });

@@ -1,5 +1,6 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { buildReporterFilter } from "../former-reporter.ts";
 import { comments, tickets } from "../repository.ts";
 
 /**
@@ -14,7 +15,7 @@ export const thread = implement(
     const ticket = await tickets(db).findOne({ _id: id });
     if (!ticket) throw new NotFoundError("The ticket");
     const latestComments = await comments(db)
-      .find({ ticketId: id, visibility: "public" })
+      .find({ ticketId: id, visibility: "public", ...buildReporterFilter([ticket]) })
       .sort({ _id: -1 })
       .limit(MAX_COMMENTS)
       .toArray();

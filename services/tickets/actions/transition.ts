@@ -29,6 +29,7 @@ export const transition = implement("tickets.transition", async (context) => {
     const change = (ticket: TicketDoc): TicketDoc => {
       const next = decide(ticket, statusChange, actor, tx.now);
       if (isStaffOf(actor, ticket.buildingId)) return next;
+      if (next.reporterLeft && next.reason) next.hasWrittenSinceLeaving = true;
       if (next.status === "closed" && findActiveDanger(ticket))
         throw new DangerOpenError();
       return next.status === "cancelled" && hasOwnDanger(ticket) ? ticket : next;

@@ -8,7 +8,7 @@ import { detectDangers } from "../danger.ts";
 import { publishUpdated } from "../events.ts";
 import { update as decide, type TicketChanges, type TicketDoc } from "../model.ts";
 import { loadTicketNames } from "../names.ts";
-import { buildFieldsForPlace, loadHomeIds } from "../reporter-home.ts";
+import { buildLeavingFields, loadHomeIds } from "../reporter-home.ts";
 import {
   changeTicket,
   loadActiveDuplicates,
@@ -34,7 +34,8 @@ export const update = implement("tickets.update", async (context) => {
     const change = (ticket: TicketDoc): TicketDoc => {
       const next = {
         ...decide(ticket, changes, actor, tx.now),
-        ...(changes.unitId && buildFieldsForPlace(ticket, changes.unitId, homeIds)),
+        ...(changes.unitId &&
+          buildLeavingFields(ticket, homeIds, tx.now, { unitId: changes.unitId })),
       };
       if (isEmergency === false)
         return { ...next, deniedDangers: detectDangers(next).map(toReportedDanger) };

@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import type { TicketDoc } from "../model.ts";
+import { lacksResident, type TicketDoc } from "../model.ts";
 import { loadGroup, tickets } from "../repository.ts";
 import { FINAL_STATUSES } from "../states.ts";
 import { listStandIns, teams } from "../teams/team.ts";
@@ -8,14 +8,13 @@ import { listStandIns, teams } from "../teams/team.ts";
  * Returns a ticket's number and title, and the people to notify of a repair visit: its reporter and the responsible
  * staff. A reporter who has moved out is left out, because they must not learn who visits the flat.
  */
-const viewWaitingTicket = (
-  { _id, number, title, reporterId, reporterLeft }: TicketDoc,
-  responsibleStaffIds: string[],
-) => ({
-  id: _id,
-  number,
-  title,
-  reporterId: reporterLeft ? null : reporterId,
+const viewWaitingTicket = (ticket: TicketDoc, responsibleStaffIds: string[]) => ({
+  id: ticket._id,
+  number: ticket.number,
+  title: ticket.title,
+  reporterId: ticket.reporterLeft ? null : ticket.reporterId,
+  ...(lacksResident(ticket) &&
+    !FINAL_STATUSES.includes(ticket.status) && { unitId: ticket.unitId }),
   caretakerIds: responsibleStaffIds,
 });
 

@@ -20,12 +20,17 @@ export async function addCovers<T extends ListedTicket>(
   context: NameContext & { now: Date },
   listedTickets: readonly T[],
   size: CoverSize,
+  readableFilter: object,
 ): Promise<(T & { coverUrl: string | null })[]> {
   const [buildLink, photos] = await Promise.all([
     createCoverLinker(context, FILE_LINK_PATH, size),
     attachments(context.store.db)
       .find(
-        { ticketId: { $in: listedTickets.flatMap(listIds) }, ...PICTURE_FILTER },
+        {
+          ticketId: { $in: listedTickets.flatMap(listIds) },
+          ...PICTURE_FILTER,
+          ...readableFilter,
+        },
         { sort: { _id: -1 }, projection: { ticketId: 1 } },
       )
       .toArray(),

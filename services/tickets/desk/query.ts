@@ -1,8 +1,16 @@
 /** Converts the parameters of a request for tickets to the parts of a database query. */
+import type { Db } from "mongodb";
 import type { Actor } from "#shared/actor";
+import { loadRetiredIds } from "../retired-buildings.ts";
 import { buildConditions, type ListFilter } from "./filter.ts";
 import { UNFINISHED_STATUSES } from "./indexes.ts";
-import { buildOwnScopes, buildScopes, type Scope } from "./scope.ts";
+import {
+  buildOwnScopes,
+  buildScopes,
+  isStaffScope,
+  omitBuildings,
+  type Scope,
+} from "./scope.ts";
 import { parseSearchWords } from "./words.ts";
 
 /**
@@ -40,18 +48,24 @@ function filterByVisit(scope: Scope, visit: boolean | undefined): Scope {
 
 /**
  * Returns the parts of a ticket query: the scopes (filters for the tickets that the actor may see), the conditions from
- * the request's filters, and the search words.
+ * the request's filters, and the search words. Staff get a retired building's tickets only if they name that building.
  * @throws NotFoundError if `buildingId` is not one of the actor's buildings. This is not checked if the actor asks only
  * for their `own` tickets.
  */
-export const buildDeskQuery = (
+export async function buildDeskQuery(
+  db: Db,
   actor: Actor,
   params: ListFilter & { buildingId?: string; own?: boolean },
   now: Date,
-) => ({
-  scopes: (params.own ? buildOwnScopes : buildScopes)(actor, params.buildingId).map(
-    (scope) => narrowScope(filterByVisit(scope, params.visit), params),
-  ),
-  filter: buildConditions(params, now),
-  words: params.text === undefined ? [] : parseSearchWords(params.text),
-});
+) {
+  const scopes = (params.own ? buildOwnScopes : buildScopes)(actor, params.buildingId);
+  const spansBuildings = params.buildingId === undefined && scopes.some(isStaffScope);
+  const retiredIds = spansBuildings ? await loadRetiredIds(db) : [];
+  return {
+    scopes: scopes.map((scope) =>
+      narrowScope(filterByVisit(omitBuildings(scope, retiredIds), params.visit), params),
+    ),
+    filter: buildConditions(params, now),
+    words: params.text === undefined ? [] : parseSearchWords(params.text),
+  };
+}

@@ -14,7 +14,7 @@ import {
   isStaffOf,
   staffBuildingsOf,
 } from "#shared/actor";
-import { NOT_FOR_CALLER, type TicketDoc } from "../model.ts";
+import { NOT_FOR_BUILDING, type TicketDoc } from "../model.ts";
 
 export interface Scope {
   filter: Filter<TicketDoc>;
@@ -42,7 +42,7 @@ const NOT_MERGED = { "desk.merged": false };
  */
 export function buildScopes(actor: Actor, buildingId: string | undefined): Scope[] {
   const reporterId = actor.userId;
-  const ownFilter = { reporterId, ...NOT_FOR_CALLER };
+  const ownFilter = { reporterId, ...NOT_FOR_BUILDING };
   if (buildingId !== undefined) {
     if (isStaffOf(actor, buildingId))
       return [{ filter: { buildingId, ...NOT_MERGED }, by: "building" }];
@@ -85,9 +85,17 @@ export function buildScopes(actor: Actor, buildingId: string | undefined): Scope
  */
 export function buildOwnScopes(actor: Actor, buildingId: string | undefined): Scope[] {
   const reporterId = isKey(actor) ? { $in: [] } : actor.userId;
-  const filter = { reporterId, ...NOT_FOR_CALLER, ...(buildingId && { buildingId }) };
+  const filter = { reporterId, ...NOT_FOR_BUILDING, ...(buildingId && { buildingId }) };
   return [{ filter, by: "reporter" }];
 }
+
+export const isStaffScope = ({ by }: Scope): boolean => by === "building" || by === "all";
+
+/** Leaves these buildings out of a staff scope. */
+export const omitBuildings = (scope: Scope, ids: string[]): Scope =>
+  ids.length > 0 && isStaffScope(scope)
+    ? { ...scope, filter: { ...scope.filter, $and: [{ buildingId: { $nin: ids } }] } }
+    : scope;
 
 export function includeDuplicates(scope: Scope): Scope {
   const { "desk.merged": _, ...filter } = scope.filter;

@@ -52,7 +52,8 @@ export async function presentView(db: Db, view: ViewDoc, actor: Actor, now: Date
   const total = hasAccess
     ? await countTickets(
         db,
-        buildDeskQuery(
+        await buildDeskQuery(
+          db,
           actor,
           { ...filter, ...(buildingId !== null && { buildingId }) },
           now,

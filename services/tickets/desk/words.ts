@@ -7,7 +7,7 @@ import { parseQueryWords } from "#shared/text/words";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
 import { WORDS_INDEX } from "./indexes.ts";
-import type { Scope } from "./scope.ts";
+import { isStaffScope, type Scope } from "./scope.ts";
 
 /** The patterns for one search word and its variants. A ticket matches if one of its words begins with any of them. */
 type PrefixPatterns = readonly RegExp[];
@@ -48,8 +48,7 @@ export async function planWordSearch(
   scope: Scope,
   words: readonly PrefixPatterns[],
 ): Promise<WordSearchPlan> {
-  const isStaffScope = scope.by === "building" || scope.by === "all";
-  if (!isStaffScope || words.length === 0)
+  if (!isStaffScope(scope) || words.length === 0)
     return { filter: words.map(matchWithoutIndex), usesWordIndex: false };
   const options = { hint: WORDS_INDEX, limit: COMMON_WORD_THRESHOLD };
   const counts = await Promise.all(

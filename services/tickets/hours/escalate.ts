@@ -8,6 +8,7 @@ import { HOUR_MS } from "#backbone/basics";
 import { addBusinessTime } from "#shared/business-time";
 import { pickReporterAndTitle } from "../events.ts";
 import type { TicketDoc } from "../model.ts";
+import { loadRetiredIds } from "../retired-buildings.ts";
 import type { ClockName } from "../sla.ts";
 import { FINAL_STATUSES } from "../states.ts";
 import type { ServiceSettings } from "./schemas.ts";
@@ -64,6 +65,7 @@ export async function escalate(
 ): Promise<void> {
   if (!isStillOverdue(ticket, timer)) return;
   const { _id: ticketId, number, buildingId, assigneeId, version } = ticket;
+  if ((await loadRetiredIds(tx)).includes(buildingId)) return;
   const { clock, dueAt, to } = timer;
   const payload = {
     ticketId,

@@ -7,29 +7,25 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
 import type { AttachmentDoc } from "../attachments.ts";
+import { ReadersUnclearError } from "../errors.ts";
 import { publishComment, publishPhotos } from "../events.ts";
+import { getLeavingTime } from "../former-reporter.ts";
 import type { CommentDoc, TicketDoc } from "../model.ts";
-import { comments, tickets } from "../repository.ts";
-import { FINAL_STATUSES } from "../states.ts";
+import { comments, loadActiveDuplicates, tickets } from "../repository.ts";
 import { findStandIns } from "../teams/team.ts";
 
 /**
  * Copies a comment on the main ticket to each of its duplicates. A duplicate keeps its copy even if the merge is
- * undone. Reporters who have moved out get no copy, because the comment may say who visits the flat.
+ * undone. Reporters who have moved out get a copy only if the comment is addressed to them.
  */
-export async function copyToDuplicates(
+function copyToDuplicates(
   tx: Tx<"tickets">,
   comment: CommentDoc,
+  duplicates: readonly TicketDoc[],
   authorId: string,
-): Promise<void> {
-  const duplicates = await tickets(tx)
-    .find({
-      "mergedInto.id": comment.ticketId,
-      status: { $nin: [...FINAL_STATUSES] },
-      reporterLeft: false,
-    })
-    .toArray();
+): void {
   for (const duplicate of duplicates) {
+    if (duplicate.reporterLeft && !comment.toFormerReporter) continue;
     const copy = {
       ...comment,
       _id: newId(),
@@ -39,6 +35,30 @@ export async function copyToDuplicates(
     comments(tx).later.insertOne(copy);
     publishComment(tx, duplicate, copy, authorId);
   }
+}
+
+/**
+ * Sends a public comment to the people on the ticket and on its duplicates.
+ * @throws ReadersUnclearError if staff have left `toFormerReporter` open, although such a reporter has written. The
+ * comment may then be the answer, or may be meant for the present residents.
+ */
+export async function sendComment(
+  tx: Tx<"tickets">,
+  ticket: TicketDoc,
+  comment: CommentDoc,
+  actor: Actor,
+  toFormerReporter: boolean | undefined,
+): Promise<void> {
+  await publishReply(tx, ticket, comment, actor);
+  const isByStaff = isStaffOf(actor, ticket.buildingId);
+  if (!isByStaff && actor.userId === ticket.reporterId) return;
+  const duplicates = await loadActiveDuplicates(tx, ticket._id);
+  const hasFormerWritten = [ticket, ...duplicates].some(
+    (member) => getLeavingTime(member) && member.hasWrittenSinceLeaving,
+  );
+  if (isByStaff && hasFormerWritten && toFormerReporter === undefined)
+    throw new ReadersUnclearError();
+  copyToDuplicates(tx, comment, duplicates, actor.userId);
 }
 
 /**
@@ -61,5 +81,5 @@ export async function publishReply(
   const audience = { watcherIds, main: mainTicket };
   if ("body" in reply)
     publishComment(tx, ticketWithAssignee, reply, actor.userId, audience);
-  else publishPhotos(tx, ticketWithAssignee, reply._id, actor.userId, audience);
+  else publishPhotos(tx, ticketWithAssignee, reply, actor.userId, audience);
 }

@@ -91,7 +91,7 @@ describe("start page", () => {
       work: [],
       incomplete: false,
     });
-    expect(titles((await fetchStartPage(carl)).tickets)).toEqual(["Of Carl"]);
+    expect(titles((await fetchStartPage(carl)).tickets)).toEqual([]);
     expect(await fetchStartPage(nina)).toMatchObject({
       posts: [],
       claims: [{ unitName: "A1", buildingName: "Lime", status: "pending" }],
@@ -255,5 +255,5 @@ it("when a service is unavailable, the start page still loads and is marked as i
   await till.broker.destroyService("community");
   const start = await get(carl, "/start");
   expect(start).toMatchObject({ incomplete: true, posts: [], unread: null });
-  expect(titles(start.tickets)).toEqual(["Of Carl"]);
+  expect(start.work).not.toEqual([]);
 });

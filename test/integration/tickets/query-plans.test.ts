@@ -137,7 +137,7 @@ describe("query plans of the ticket list", () => {
     ["the whole platform", admin, undefined],
   ] as const)("tickets of %s", (_, actor, buildingId) => {
     const question = (filter: DeskFilter) =>
-      buildDeskQuery(actor, { ...filter, ...(buildingId && { buildingId }) }, later);
+      buildDeskQuery(db, actor, { ...filter, ...(buildingId && { buildingId }) }, later);
 
     it.each(FILTERS)(
       "filtering by %s uses an index for every sort order, and reads only the returned tickets",
@@ -145,13 +145,13 @@ describe("query plans of the ticket list", () => {
         const reads = await profileReads(async () => {
           for (const sort of SORTS) {
             const first = await pageOfTickets(db, {
-              ...question(filter),
+              ...(await question(filter)),
               limit: 20,
               sort,
             });
             if (first.nextCursor)
               await pageOfTickets(db, {
-                ...question(filter),
+                ...(await question(filter)),
                 limit: 20,
                 sort,
                 cursor: first.nextCursor,
@@ -174,8 +174,8 @@ describe("query plans of the ticket list", () => {
     );
 
     it("totals are counted without reading a ticket", async () => {
-      const reads = await profileReads(() =>
-        computeTotals(db, question({ priority: ["high"] }), later),
+      const reads = await profileReads(async () =>
+        computeTotals(db, await question({ priority: ["high"] }), later),
       );
       const desk = reads.filter(({ planSummary }) => !planSummary.includes("reporterId"));
       expect(desk.length).toBeGreaterThan(0);
@@ -183,8 +183,12 @@ describe("query plans of the ticket list", () => {
     });
 
     it("a text search reads only the tickets that contain the word", async () => {
-      const reads = await profileReads(() =>
-        pageOfTickets(db, { ...question({ text: "seldom" }), sort: "due", limit: 5 }),
+      const reads = await profileReads(async () =>
+        pageOfTickets(db, {
+          ...(await question({ text: "seldom" })),
+          sort: "due",
+          limit: 5,
+        }),
       );
       const [desk] = reads.filter(
         ({ planSummary }) => !planSummary.includes("reporterId"),
@@ -194,8 +198,8 @@ describe("query plans of the ticket list", () => {
 
     it("a text search starts with the rarest word, and reads few tickets if all words are common", async () => {
       const countExamined = async (text: string) => {
-        const reads = await profileReads(() =>
-          pageOfTickets(db, { ...question({ text }), sort: "due", limit: 5 }),
+        const reads = await profileReads(async () =>
+          pageOfTickets(db, { ...(await question({ text })), sort: "due", limit: 5 }),
         );
         const desk = reads.filter(
           ({ planSummary }) => !planSummary.includes("reporterId"),

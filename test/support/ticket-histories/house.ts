@@ -147,6 +147,7 @@ export async function openHouse(defer: Defer) {
   return {
     id,
     rest,
+    broker,
     clock,
     admin,
     oda,

@@ -3,7 +3,7 @@ import { it } from "@jest/globals";
 import fc from "fast-check";
 import { setUp } from "../fixtures/set-up.ts";
 import { HOMES, ignoreRejection, isFinal, openHouse } from "./house.ts";
-import { checkStep, listFollowers, livesThere, same } from "./step-laws.ts";
+import { checkStep, listFollowers, same } from "./step-laws.ts";
 import {
   choosePeople,
   offerBookingSteps,
@@ -154,7 +154,7 @@ async function play(history): Promise<void> {
     step.notices = await house.takeNotices();
     if (step.verb === "replies" && !(step.who.name in HOMES))
       step.readers = listFollowers(step.before, step.index).filter(
-        (index) => index === step.index || livesThere(history, index),
+        (index) => step.toFormerReporter || !step.before.tickets[index].reporterLeft,
       );
     checkStep(history, step);
     if (history.room) checkRoom(history);

@@ -204,16 +204,17 @@ function checkMessages({
   told,
   isByResident,
   notices,
+  readers,
 }): void {
   if (verb === "writes a note") same("a note notifies nobody", notices, []);
   if (verb === "replies" && !isByResident)
     for (const other of listFollowers(before, index)) {
       const { reporter } = history.tickets[other];
-      if (livesThere(history, other) || (other === index && !reporter.isGone))
+      if (!reporter.isGone)
         same(
-          "a reporter is told once of an answer",
+          "a reporter is told once of an answer, and after a move-out only of one addressed to them",
           told(reporter, after.tickets[other], /commented/),
-          1,
+          Number(readers.includes(other)),
         );
     }
   if (isByResident && ["replies", "reopens"].includes(verb))

@@ -14,6 +14,7 @@ import {
   overlap,
   ROLES,
 } from "./house.ts";
+import { listFollowers } from "./step-laws.ts";
 
 const GAS = "It smells strongly of gas.";
 const iso = (ms: number) => new Date(ms).toISOString();
@@ -98,12 +99,13 @@ function bindTicket({ house, tickets, newWord }, index: number) {
       });
     },
     say:
-      (visibility, text = "") =>
+      (visibility, text = "", more = {}) =>
       async (who, step) => {
         step.word = newWord();
         await house.post(who, `${path}/comments`, {
           body: `About ${step.word}. ${text}`,
           visibility,
+          ...more,
         });
       },
     edit: (body) => (who) => house.call(who, "PATCH", path, body),
@@ -145,7 +147,17 @@ function offerStaffSteps(history, { staff }, index, offer) {
       (key) => !house.places[key].isRetired && house.places[key].id !== unitId,
     ),
   );
-  offer(1, staff, "replies", say("public"));
+  const group = listFollowers(state, index).map((other) => state.tickets[other]);
+  const toFormerReporter = pick([
+    true,
+    false,
+    ...(group.some(({ hasWrittenSinceLeaving }) => hasWrittenSinceLeaving)
+      ? []
+      : [undefined]),
+  ]);
+  offer(1, staff, "replies", say("public", "", { toFormerReporter }), {
+    toFormerReporter,
+  });
   offer(0.4, staff, "writes a note", say("internal"));
   offer(
     main && (mergedInto ? 0.5 : 5),

@@ -156,6 +156,21 @@ async function checkOwnTicket(history, index: number, seen) {
     pickFacts(ticket),
   );
   const read = [seen, thread, past, start];
+  // An answer is hidden if it was written after a move-out that has lasted since.
+  const isHidden = (step) =>
+    ticket.reporterLeft &&
+    history.log
+      .slice(history.log.indexOf(step))
+      .every(({ before }) => before.tickets[index]?.reporterLeft);
+  for (const step of history.log.filter(
+    (step) => step.word && step.who !== reporter && !step.toFormerReporter,
+  ))
+    if (isHidden(step))
+      law(
+        "a former resident reads only what is addressed to them",
+        !JSON.stringify(read).includes(step.word),
+        step.text,
+      );
   for (const step of history.log.filter(({ readers }) => readers.includes(index)))
     same(
       "an answer is once in the reporter's thread",

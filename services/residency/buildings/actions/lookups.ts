@@ -14,6 +14,7 @@ export const addressOf = implement(
 
 export const buildingIds = implement("residency.buildingIds", async ({ store }) => ({
   ids: await buildings(store.db).distinct("_id"),
+  retiredIds: await buildings(store.db).distinct("_id", { retiredAt: { $ne: null } }),
 }));
 
 export const buildingName = implement(

@@ -36,7 +36,7 @@ export const exportCsv = implement("tickets.exportCsv", async (context) => {
   const { params, actor, store, now } = context;
   if (!isStaffOf(actor, params.buildingId)) throw new NotFoundError("The building");
   const { sort = "-created", duplicates = true } = params;
-  const { scopes, ...baseQuery } = buildDeskQuery(actor, params, now);
+  const { scopes, ...baseQuery } = await buildDeskQuery(store.db, actor, params, now);
   const query = {
     ...baseQuery,
     scopes: duplicates ? scopes.map(includeDuplicates) : scopes,

@@ -1,9 +1,11 @@
 import { mapPage } from "#backbone/contracts";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { buildReporterFilter, isFormerReporter } from "../../former-reporter.ts";
 import { loadDuplicateJobs } from "../../merging/duplicate-jobs.ts";
 import { loadDuplicates } from "../../merging/load-duplicates.ts";
 import { loadTicketNames } from "../../names.ts";
+import { loadRetiredIds } from "../../retired-buildings.ts";
 import { viewTicket } from "../../views.ts";
 import { addCovers } from "../covers.ts";
 import { pageOfTickets } from "../page.ts";
@@ -15,7 +17,7 @@ export const list = implement("tickets.list", async (context) => {
   // A filter on the ticket number is also applied as a text search. The number is stored among the ticket's search
   // words, so the query can then use the word index.
   const filterParams = number ? { text: String(number), ...params } : params;
-  const { filter, ...query } = buildDeskQuery(actor, filterParams, now);
+  const { filter, ...query } = await buildDeskQuery(store.db, actor, filterParams, now);
   // With `updatedSince`, the list is always sorted by `updatedAt`, so that the sort index also serves the filter.
   const sort = updatedSince === undefined ? (params.sort ?? "-created") : "updated";
   const updatedFilter =
@@ -27,9 +29,12 @@ export const list = implement("tickets.list", async (context) => {
     limit,
     sort,
   });
-  const [names, duplicateJobs] = await Promise.all([
+  const [names, duplicateJobs, retiredIds] = await Promise.all([
     loadTicketNames(context, page.items),
     loadDuplicateJobs(store.db, page.items),
+    params.own && page.items.some(({ reporterLeft }) => reporterLeft)
+      ? loadRetiredIds(store.db)
+      : undefined,
   ]);
   const staffTickets = page.items.filter(({ buildingId }) =>
     isStaffOf(actor, buildingId),
@@ -43,8 +48,15 @@ export const list = implement("tickets.list", async (context) => {
   const views = mapPage(page, (ticket) => ({
     ...viewTicket(ticket, names, duplicateJobs.get(ticket._id)),
     ...(ticket.awaitsReply && staffTickets.includes(ticket) && { awaitsReply: true }),
+    ...(retiredIds?.includes(ticket.buildingId) && { isBuildingRetired: true }),
     ...(listDuplicates && { duplicates: listDuplicates(ticket._id) }),
   }));
   if (!params.covers) return views;
-  return { ...views, items: await addCovers(context, views.items, params.covers) };
+  const readable = buildReporterFilter(
+    page.items.filter((ticket) => isFormerReporter(actor, ticket)),
+  );
+  return {
+    ...views,
+    items: await addCovers(context, views.items, params.covers, readable),
+  };
 });
