@@ -99,7 +99,7 @@ function Statement({
 }
 
 const StatementLines = ({
-  statement: { from, opening, lines, closing, currency },
+  statement: { from, opening, lines, closing, reserved = 0, currency },
 }: {
   statement: AccountStatement;
 }): VNode => (
@@ -154,7 +154,12 @@ const StatementLines = ({
     <tfoot>
       <tr>
         <td colSpan={3} class="text-end fw-semibold border-0">
-          {describeBalance(closing, currency)}
+          {reserved > 0 && (
+            <div class="fw-normal">
+              {t.reserved({ sum: formatMoney(reserved, currency) })}
+            </div>
+          )}
+          {describeBalance(closing + reserved, currency)}
         </td>
       </tr>
     </tfoot>

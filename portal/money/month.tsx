@@ -5,8 +5,12 @@ import type { BankStatement, BillingSettings, ChargeRun } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { getToday } from "../invoices/fields.tsx";
 import { formatDay, formatMoney } from "../language/format.ts";
-import { type Figures, findWaitingSteps, sumOverdue } from "../overview/figures.ts";
-import { t as toDoTexts } from "../overview/words.ts";
+import {
+  type Figures,
+  findWaitingSteps,
+  listProviderTasks,
+  sumOverdue,
+} from "../overview/figures.ts";
 import { FailedRefunds } from "../payments/failed-refunds.tsx";
 import { useBuilding } from "../shell/person.ts";
 import { WhenLoaded } from "../ui/loaded.tsx";
@@ -33,7 +37,6 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
   const corrections =
     useApi("/buildings/{id}/fee-corrections", { path, query: { askAllNotes: true } }).data
       ?.corrections ?? [];
-  const failedPayouts = overview.data?.items[0]?.money?.failedPayouts ?? 0;
   const missingSettings = (["ownerName", "country", "iban", "currency"] as const).filter(
     (name) => !settings[name],
   );
@@ -62,13 +65,6 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
       <SplitAccountsNotice />
       <WaitingReminders buildingId={id} />
       <DueLetters />
-      {failedPayouts > 0 && (
-        <p class="alert alert-warning">
-          <a class="alert-link" href="/app/money/providers">
-            {toDoTexts.payoutsFailed({ count: failedPayouts })}
-          </a>
-        </p>
-      )}
       {corrections.length > 0 && (
         <p class="alert alert-warning">
           <a class="alert-link" href="/app/money/fees">
@@ -154,6 +150,9 @@ function StepRows(props: {
     ],
     ["transfers", openTransfers > 0 ? t.waiting({ count: openTransfers }) : t.noneWaits],
     ["payers", describeArrears(figures, settings)],
+    ...(waitingSteps.providers
+      ? [["providers", listProviderTasks(figures).join(" · ")] as const]
+      : []),
     [
       "books",
       closedUntil ? t.closedUntil({ day: formatDay(closedUntil) }) : t.neverClosed,

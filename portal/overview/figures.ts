@@ -1,6 +1,7 @@
 /** Adds up the overview's figures of several buildings. Each currency is summed separately. */
 import type { ResponseBody } from "../api/api.ts";
 import { endOfLastMonth } from "../money/calendar.ts";
+import { t } from "./words.ts";
 
 export type Figures = ResponseBody<"get", "/overview">["items"][number];
 export type CurrencyTotals = NonNullable<Figures["money"]>["currencies"][number];
@@ -53,6 +54,16 @@ export const findNextToCharge = ({
     ({ planId }, index, periods) => planId !== periods[index - 1]?.planId,
   ) ?? [];
 
+/** Describes what waits for a manager on the page of bills and payouts. */
+export function listProviderTasks(money: NonNullable<Figures["money"]>): string[] {
+  const tasks = [
+    [t.payoutsFailed, money.failedPayouts],
+    [t.billsOpen, money.openBills],
+    [t.providersOwe, money.providerDebts],
+  ] as const;
+  return tasks.flatMap(([describe, count]) => (count ? describe({ count }) : []));
+}
+
 /**
  * Returns which steps of the monthly accounting routine need the manager's attention. Both the to-do list and the first
  * tab of the Money section use the result.
@@ -68,7 +79,7 @@ export function findWaitingSteps(money: NonNullable<Figures["money"]>, today: st
     bank: uploadAgain,
     transfers: openTransfers > 0,
     payers: currencies.some((sums) => sumOverdue(sums) > 0),
-    providers: Boolean(money.failedPayouts),
+    providers: listProviderTasks(money).length > 0,
     books: closedUntil === null ? hasEarlierMonth : closedUntil < endOfLastMonth(today),
   };
 }

@@ -6,6 +6,7 @@ import { useApi } from "../api/hooks.ts";
 import { formatDateTime, formatMoney, formatTime } from "../language/format.ts";
 import { MarkAsRead } from "../notifications/mark-as-read.ts";
 import { FailedRefunds } from "../payments/failed-refunds.tsx";
+import { PaymentLinks } from "../payments/links.tsx";
 import { useIsPaid } from "../payments/use-is-paid.ts";
 import { t as paymentTexts } from "../payments/words.ts";
 import { manages, usePerson, worksIn } from "../shell/person.ts";
@@ -86,6 +87,11 @@ export default function BookingPage({ id }: { id: string }): VNode {
             )}
             {ACTIVE_STATUSES.includes(booking.status) && (
               <BookingActions booking={booking} isPaid={isPaid} />
+            )}
+            {booking.amount > 0 && (
+              <div class="d-flex flex-wrap column-gap-4 row-gap-2 mt-3">
+                <PaymentLinks subjectId={id} />
+              </div>
             )}
             <ZoneNote timeZone={timeZone} />
           </Card>

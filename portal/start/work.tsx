@@ -5,7 +5,12 @@ import type { Start } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { getToday } from "../invoices/fields.tsx";
 import { formatPeriodName } from "../money/calendar.ts";
-import { type Figures, findNextToCharge, findWaitingSteps } from "../overview/figures.ts";
+import {
+  type Figures,
+  findNextToCharge,
+  findWaitingSteps,
+  listProviderTasks,
+} from "../overview/figures.ts";
 import { t as overview } from "../overview/words.ts";
 import { inBuilding } from "../shell/address.ts";
 import { manages, usePerson, worksIn } from "../shell/person.ts";
@@ -28,6 +33,7 @@ const PATHS: Readonly<Record<WorkEntry["kind"], string>> = {
   moderation_cases: "/moderation",
   bookings: "/bookings?status=pending_approval",
   transfers: "/money/transfers",
+  disputes: "/jobs",
   requests: "/quotes",
   jobs: "/jobs",
 };
@@ -68,7 +74,7 @@ function listMoneyTasks(figures: Figures, timeZone: string | undefined): Task[] 
   const steps = [
     ["fees", fees.length === 0 && overview.draftsWait],
     ["bank", overview.uploadAgain],
-    ["providers", overview.payoutsFailed({ count: money.failedPayouts ?? 0 })],
+    ...listProviderTasks(money).map((title) => ["providers", title] as const),
     ["payers", overview.payersLate],
     ["books", overview.closeDue],
   ] as const;
@@ -148,7 +154,7 @@ export function Work({
         <Rows>
           {tasks.map(({ title, path, buildingId, count, isUrgent }) => (
             <Row
-              key={`${path} ${buildingId}`}
+              key={`${path} ${title} ${buildingId}`}
               title={title}
               href={inBuilding(buildingId, `/app${path}`)}
               aside={

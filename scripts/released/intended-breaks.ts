@@ -16,6 +16,8 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "A unit's code only makes a claim after a move-out or a sale": [],
   // Sales and imports of people
   // Jobs
+  "A dispute is decided once, and holds back its bill": [],
+  "Marking a bill as paid names its payment": [],
   // Invoices and refunds
   "A refund asks before it does something unexpected": [],
   // Rooms and posts

@@ -43,6 +43,7 @@ import { matchBillsJob } from "./job-bills/settle.ts";
 import { completePostings } from "./ledger/complete-postings.ts";
 import { ensurePeriodIndexes } from "./ledger/periods.ts";
 import { ensureLedgerIndexes } from "./ledger/postings.ts";
+import { noteOverpaidBills } from "./migrations/note-overpaid-bills.ts";
 import { noteOverpaidEarnings } from "./migrations/note-overpaid-earnings.ts";
 import { openAccounts } from "./migrations/open-accounts.ts";
 import { redateReversals } from "./migrations/redate-reversals.ts";
@@ -94,6 +95,7 @@ export default domain(billing, {
     redateReversals,
     settleSharedEntries,
     noteOverpaidEarnings,
+    noteOverpaidBills,
   ],
   deps: createDeps,
   pools: () => [{ concurrency: 8, lanes: { [PROVIDER_LANE]: 1 } }],

@@ -29,7 +29,7 @@ export const marketplace = defineContract({
   processing: {
     purpose: "Residents hire somebody, agree on the work, and pay.",
     afterDeletion:
-      "Amounts, hours, reviews, the lines of offers, and the titles of quotes and jobs stay without a link to the person, because they are the other side's record of the order. Work that the person has ordered for a building continues, and keeps its texts.",
+      "Amounts, hours, reviews, the lines of offers, and the titles of quotes and jobs stay without a link to the person, because they are the other side's record of the order. Their complaint or answer in a dispute is erased. Work that the person has ordered for a building continues, and keeps its texts.",
     expires: {
       claims: { what: "reserved hours of providers", period: "1 day after their end" },
     },

@@ -2,7 +2,13 @@
 import type { Filter } from "mongodb";
 import { saveJobTransition } from "./jobs/change.ts";
 import { cancel } from "./jobs/decisions.ts";
-import { type JobDoc, type JobStatus, type Party, withStatus } from "./jobs/model.ts";
+import {
+  isAwaitingProvider,
+  type JobDoc,
+  type JobStatus,
+  type Party,
+  withStatus,
+} from "./jobs/model.ts";
 import { saveQuoteTransition } from "./quotes/change.ts";
 import { withdrawAutomatically } from "./quotes/decisions.ts";
 import { OPEN_STATUSES, type QuoteDoc } from "./quotes/model.ts";
@@ -19,8 +25,9 @@ const NOT_STARTED_STATUSES: readonly JobStatus[] = ["payment_pending", "booked"]
 
 /**
  * Cancels the person's jobs that have not begun, and withdraws their undecided quotes.
- * @param side the side that the person is on. If the customer leaves, the cancellation policy determines the refund. If
- * the provider leaves, the customer gets the full amount back.
+ * @param side the side that the person is on. If the customer leaves, the cancellation policy determines the refund, but
+ * a job whose time has begun becomes a dispute, because the provider may not have come. If the provider leaves, the
+ * customer gets the full amount back.
  */
 export async function cancelOpenOrders(
   tx: MarketTx,
@@ -33,8 +40,13 @@ export async function cancelOpenOrders(
     ...personFilter,
     status: { $in: [...NOT_STARTED_STATUSES] },
   } as Filter<JobDoc>;
-  for (const job of await jobs(tx).find(notStartedJobs).toArray())
-    await saveJobTransition(tx, job, cancel(job, side, reason, tx.now), SYSTEM_ACTOR_ID);
+  for (const job of await jobs(tx).find(notStartedJobs).toArray()) {
+    const after =
+      side === "customer" && isAwaitingProvider(job, tx.now)
+        ? withStatus(job, "disputed", { reason }, tx.now)
+        : cancel(job, side, reason, tx.now);
+    await saveJobTransition(tx, job, after, SYSTEM_ACTOR_ID);
+  }
   const openQuotes = {
     ...personFilter,
     status: { $in: [...OPEN_STATUSES, "closed"] },

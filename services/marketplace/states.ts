@@ -54,7 +54,7 @@ export const quoteStates = stateMachine(["requested"], {
 
 /**
  * The statuses of a marketplace job. `completed` is not final, because the customer can still dispute the job for two
- * days, before the provider is paid.
+ * days, before the provider is paid. A job can be disputed only once.
  */
 export const jobStates = stateMachine(["payment_pending"], {
   payment_pending: ["booked", "cancelled"],

@@ -130,6 +130,7 @@ export const notifications = defineContract({
     "job.booked",
     "job.move_proposed",
     "job.moved",
+    "earning.reduced",
     "user.updated",
     "user.second_factor_changed",
     "user.security_changed",

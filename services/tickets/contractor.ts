@@ -64,6 +64,13 @@ export function applyJobStatus(
     : revise(ticket, now, {});
 }
 
+/**
+ * A job is also completed automatically, and by the decision of a dispute. Neither may resolve a ticket with an active
+ * danger, because nobody has checked that the danger is over.
+ */
+const isAcceptedByStaff = (from: JobStatusChange["from"], actorId: string): boolean =>
+  from !== "disputed" && !actorId.startsWith("system:");
+
 function chooseStatusChange(
   ticket: TicketDoc,
   { from, to, title, reason, actorId }: JobStatusChange,
@@ -73,9 +80,8 @@ function chooseStatusChange(
   const resolution = `Done: ${title}`;
   if (to === "booked") return status === "open" ? { to: "in_progress" } : undefined;
   if (to === "completed") {
-    // The marketplace completes a job automatically if nobody confirms the work for some days. That must not resolve a
-    // ticket with an active danger, because nobody has checked that the danger is over.
-    const isDangerUnchecked = actorId.startsWith("system:") && findActiveDanger(ticket);
+    const isDangerUnchecked =
+      !isAcceptedByStaff(from, actorId) && findActiveDanger(ticket);
     return DONE_STATUSES.includes(status) || hasOtherOpenJob || isDangerUnchecked
       ? undefined
       : { to: "resolved", resolution };

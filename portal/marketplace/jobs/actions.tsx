@@ -12,6 +12,7 @@ import { ActionButton, type ButtonKind, Spinner } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";
 import { WhenLoaded } from "../../ui/loaded.tsx";
+import { CurrencyField } from "../../ui/number-field.tsx";
 import { explain } from "../error-texts.ts";
 import { type Party, useBuildingById } from "../hooks.ts";
 import { terms } from "../words.ts";
@@ -26,8 +27,18 @@ const DISPUTE_WINDOW_MS = 2 * 86_400_000;
 
 const hasStatus = ({ status }: Job, ...statuses: Status[]): boolean =>
   statuses.includes(status);
-const changeStatus = ({ id }: Job, to: Status, reason?: string): Promise<Job> =>
-  api.post("/jobs/{id}/transitions", { path: { id }, body: { to, reason } });
+const hasTimeBegun = (job: Job): boolean =>
+  hasStatus(job, "booked") && Date.parse(job.from) <= Date.now();
+const changeStatus = (
+  { id }: Job,
+  to: Status,
+  reason?: string,
+  refundAmount?: number,
+): Promise<Job> =>
+  api.post("/jobs/{id}/transitions", {
+    path: { id },
+    body: { to, reason, refundAmount },
+  });
 
 export function JobActions({ job, party }: { job: Job; party: Party }): VNode {
   return (
@@ -44,6 +55,7 @@ function CustomerActions({ job }: { job: Job }): VNode {
   const isPaid = useIsJobPaid(job);
   const isInDisputeWindow =
     hasStatus(job, "completed") &&
+    !job.dispute &&
     Date.parse(job.completedAt ?? "") + DISPUTE_WINDOW_MS > Date.now();
   return (
     <>
@@ -69,25 +81,40 @@ function CustomerActions({ job }: { job: Job }): VNode {
         </>
       )}
       {(isInDisputeWindow ||
+        hasTimeBegun(job) ||
         hasStatus(job, "in_progress", "delivered", "changes_requested")) && (
-        <TransitionButton
-          job={job}
-          to="disputed"
-          title={t.dispute}
-          kind="danger"
-          reasonLabel={t.whatIsWrong}
-        >
-          <p>{hints.disputed}</p>
-        </TransitionButton>
+        <DisputeButton job={job} />
       )}
       {hasStatus(job, "payment_pending", "booked") && (
         <TransitionButton job={job} to="cancelled" title={t.cancel} kind="danger">
           {hasStatus(job, "booked") && <RefundPreview job={job} />}
+          <NoShowOffer job={job} />
         </TransitionButton>
       )}
     </>
   );
 }
+
+const DisputeButton = ({ job }: { job: Job }): VNode => (
+  <TransitionButton
+    job={job}
+    to="disputed"
+    title={t.dispute}
+    kind="danger"
+    reasonLabel={t.whatIsWrong}
+  >
+    <p>{hints.disputed}</p>
+  </TransitionButton>
+);
+
+/** It reads the clock when the cancel dialog opens, because the page may have been open since before the job's start. */
+const NoShowOffer = ({ job }: { job: Job }): VNode | null =>
+  hasTimeBegun(job) ? (
+    <div class="alert alert-warning">
+      <p>{hints.noShow}</p>
+      <DisputeButton job={job} />
+    </div>
+  ) : null;
 
 const ProviderActions = ({ job }: { job: Job }): VNode => (
   <>
@@ -111,6 +138,29 @@ const ProviderActions = ({ job }: { job: Job }): VNode => (
       </TransitionButton>
     )}
     {hasStatus(job, "booked") && <MoveJobButton job={job} />}
+    {hasStatus(job, "disputed") && (
+      <DialogButton
+        title={t.answer}
+        openerKind="primary"
+        draft={`job/${job.id}/answer`}
+        explain={explain}
+        onSubmit={({ text }) =>
+          api.post("/jobs/{id}/answer", {
+            path: { id: job.id },
+            body: { text: text("text") },
+          })
+        }
+      >
+        <p>{hints.answer}</p>
+        <TextArea
+          name="text"
+          label={t.providerAnswer}
+          initial={job.dispute?.answer ?? ""}
+          rows={3}
+          maxLength={1_000}
+        />
+      </DialogButton>
+    )}
     {hasStatus(job, "payment_pending", "booked", "in_progress") && (
       <TransitionButton
         job={job}
@@ -136,6 +186,27 @@ const ManagerActions = ({ job }: { job: Job }): VNode | null =>
       >
         <p>{hints.forProvider}</p>
       </TransitionButton>
+      <DialogButton
+        title={t.inPart}
+        draft={`job/${job.id}/part`}
+        explain={explain}
+        onSubmit={({ text }) =>
+          changeStatus(job, "completed", text("reason"), Number(text("refundAmount")))
+        }
+      >
+        <p>
+          {hints.inPart({
+            price: formatMoney(job.amount - job.refundedAmount, job.currency),
+          })}
+        </p>
+        <CurrencyField
+          name="refundAmount"
+          label={job.onAccount ? t.notOwed : t.refund}
+          currency={job.currency}
+          max={job.amount - job.refundedAmount - 1}
+        />
+        <TextArea name="reason" label={terms.reason} rows={3} maxLength={1_000} />
+      </DialogButton>
       <TransitionButton
         job={job}
         to="cancelled"

@@ -2,14 +2,14 @@
  * The page of one marketplace job. The customer and the provider use it, and so does the manager who decides a dispute.
  */
 
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import type { Job } from "../../api/api.ts";
-import { useAllPages, useApi } from "../../api/hooks.ts";
+import { useApi } from "../../api/hooks.ts";
 import { formatDay, formatMoney, formatTime } from "../../language/format.ts";
 import { MarkAsRead } from "../../notifications/mark-as-read.ts";
 import { FailedRefunds } from "../../payments/failed-refunds.tsx";
+import { PaymentLinks } from "../../payments/links.tsx";
 import { t as paymentTexts } from "../../payments/words.ts";
-import { installed } from "../../shell/services.ts";
 import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Card, FactList, Page } from "../../ui/page.tsx";
 import { OrderHistory } from "../history.tsx";
@@ -55,6 +55,25 @@ function describeNextStep(
   return undefined;
 }
 
+const showProse = (text: string | null | undefined) =>
+  text && <span class="prose">{text}</span>;
+
+/** Returns the reason for the job's status. For a dispute, it returns both sides and the decision. */
+const listReasons = ({
+  status,
+  reasonText,
+  dispute,
+  complainant,
+}: Job): [string, ComponentChildren][] =>
+  dispute
+    ? [
+        [t.customer, complainant && <Contact contact={complainant} showsName />],
+        [t.complaint, showProse(dispute.complaint)],
+        [t.providerAnswer, showProse(dispute.answer)],
+        [t.decision, status !== "disputed" && showProse(reasonText)],
+      ]
+    : [[terms.reason, showProse(reasonText)]];
+
 function Details({ job }: { job: Job }): VNode {
   const party = toParty(job);
   const building = useBuildingById(job.buildingId);
@@ -71,12 +90,16 @@ function Details({ job }: { job: Job }): VNode {
         <FactList
           facts={[
             [terms.status, <JobStatus key="status" job={job} />],
-            [terms.reason, job.reasonText && <span class="prose">{job.reasonText}</span>],
+            ...listReasons(job),
             [terms.orderedFor, job.forBuilding && !isProvider && terms.building],
             [terms.when, formatTimeRange(job, building?.timeZone)],
             [
               terms.where,
-              joinWithDots(building?.name, building?.address, job.contact?.unitName),
+              joinWithDots(
+                building?.name,
+                building?.address,
+                (job.complainant ?? job.contact)?.unitName,
+              ),
             ],
             [terms.provider, !isProvider && <ProviderLink provider={job} />],
             [
@@ -131,14 +154,9 @@ const Contact = ({
   </div>
 );
 
-/** Shows links to the job's quote, ticket and invoices. */
+/** Shows links to the job's quote, ticket, payment and invoices. */
 function RelatedLinks({ job, party }: { job: Job; party: Party }): VNode {
   const hasEnded = job.status === "completed" || job.status === "cancelled";
-  const invoices = useAllPages(
-    "/invoices",
-    { query: { subjectId: job.quoteId } },
-    { enabled: installed.billing && hasEnded },
-  ).data;
   return (
     <div class="d-flex flex-wrap column-gap-4 row-gap-2 mb-3">
       {party !== "manager" && <a href={`/app/quotes/${job.quoteId}`}>{t.toQuote}</a>}
@@ -146,11 +164,7 @@ function RelatedLinks({ job, party }: { job: Job; party: Party }): VNode {
         (party !== "provider" || (!hasEnded && job.status !== "payment_pending")) && (
           <a href={`/app/tickets/${job.ticketId}`}>{terms.toTicket}</a>
         )}
-      {invoices?.map(({ id, kind, number }) => (
-        <a key={id} href={`/app/invoices/${id}`}>
-          {kind === "invoice" ? t.invoice : t.creditNote} {number}
-        </a>
-      ))}
+      <PaymentLinks subjectId={job.quoteId} />
     </div>
   );
 }

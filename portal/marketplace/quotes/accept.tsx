@@ -21,6 +21,9 @@ export function OrderForm({ quote, offer }: { quote: Quote; offer: Offer }): VNo
   const { me } = usePerson();
   // An offer that arrives while the page is open must be acknowledged, so that nobody orders at an unread price.
   const [readVersion, setReadVersion] = useState(offer.version);
+  const [isOnAccount, setOnAccount] = useState(
+    manages(me, quote.buildingId) && (quote.forBuilding || !installed.billing),
+  );
   if (!installed.billing && !manages(me, quote.buildingId)) return <p>{t.noPayments}</p>;
   if (offer.version !== readVersion)
     return (
@@ -46,17 +49,34 @@ export function OrderForm({ quote, offer }: { quote: Quote; offer: Offer }): VNo
   return (
     <Form
       class="w-100"
-      submit={t.orderFor({ sum: formatMoney(offer.amount, offer.currency) })}
+      submit={(isOnAccount ? t.orderOnAccount : t.orderFor)({
+        sum: formatMoney(offer.amount, offer.currency),
+      })}
       explain={explain}
       onSubmit={accept}
     >
-      <OrderFields quote={quote} offer={offer} />
+      <OrderFields
+        quote={quote}
+        offer={offer}
+        isOnAccount={isOnAccount}
+        setOnAccount={setOnAccount}
+      />
     </Form>
   );
 }
 
-function OrderFields({ quote, offer }: { quote: Quote; offer: Offer }): VNode {
-  const { buildingId, forBuilding } = quote;
+function OrderFields(props: {
+  quote: Quote;
+  offer: Offer;
+  isOnAccount: boolean;
+  setOnAccount: (isOnAccount: boolean) => void;
+}): VNode {
+  const {
+    quote: { buildingId },
+    offer,
+    isOnAccount,
+    setOnAccount,
+  } = props;
   const timeZone = useBuildingById(buildingId)?.timeZone;
   const { me } = usePerson();
   return (
@@ -76,7 +96,8 @@ function OrderFields({ quote, offer }: { quote: Quote; offer: Offer }): VNode {
             name="payer"
             value="building"
             label={t.onAccount}
-            initial={forBuilding || !installed.billing}
+            initial={isOnAccount}
+            onChange={() => setOnAccount(true)}
           />
           {installed.billing && (
             <CheckField
@@ -84,7 +105,8 @@ function OrderFields({ quote, offer }: { quote: Quote; offer: Offer }): VNode {
               name="payer"
               value="me"
               label={t.payMyself}
-              initial={!forBuilding}
+              initial={!isOnAccount}
+              onChange={() => setOnAccount(false)}
             />
           )}
         </fieldset>

@@ -12,11 +12,12 @@ import { useBuilding } from "../../shell/person.ts";
 import { ControlledSelect } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { PagedList } from "../../ui/loaded.tsx";
-import { Heading, Rows } from "../../ui/page.tsx";
+import { Badge, Heading, Rows } from "../../ui/page.tsx";
 import { showToast } from "../../ui/toast.tsx";
 import { common } from "../../ui/words.ts";
 import { t as invoiceTexts } from "../invoices/words.ts";
 import { JobRow } from "./job-row.tsx";
+import { SettleBillButton } from "./settle-bill.tsx";
 import { explain, statuses, t } from "./words.ts";
 
 export function Bills(): VNode {
@@ -61,25 +62,12 @@ function Bill({ bill }: { bill: JobBill }): VNode {
       aside={
         <>
           {status !== "ordered" && <strong>{sum}</strong>}
-          {status === "open" && (
-            <DialogButton
-              title={t.settle}
-              class="btn-sm"
-              explain={explain}
-              onSubmit={() =>
-                api.post("/job-bills/{id}/settle", { path: { id }, version })
-              }
-              onDone={() => showToast(common.saved)}
-            >
-              <p class="fw-semibold">
-                {title}: {sum}
-              </p>
-              <p>{t.settleHelp}</p>
-            </DialogButton>
-          )}
+          {bill.isDisputed && <Badge tone="danger">{t.disputed}</Badge>}
+          {status === "open" && <SettleBillButton bill={bill} />}
           {status === "paid" && (
             <DialogButton
               title={t.reopen}
+              explain={explain}
               class="btn-sm"
               onSubmit={() =>
                 api.post("/job-bills/{id}/reopen", { path: { id }, version })
@@ -96,6 +84,11 @@ function Bill({ bill }: { bill: JobBill }): VNode {
       }
     >
       {t.reference({ reference })}
+      {bill.overpaid ? (
+        <div class="text-warning-emphasis">
+          {t.overpaid({ sum: formatMoney(bill.overpaid, bill.currency) })}
+        </div>
+      ) : null}
       {status === "open" && (
         <div class="text-body">
           {bill.payee

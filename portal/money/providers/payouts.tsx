@@ -1,17 +1,19 @@
 /** Lets a manager pay out to providers the money that residents have paid for their jobs. */
 import type { VNode } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { api, download, type PayoutRun, type ResponseBody } from "../../api/api.ts";
 import { refetchAll, useApi, useList } from "../../api/hooks.ts";
 import { toLocalDay } from "../../invoices/fields.tsx";
 import { groupInFours } from "../../invoices/parts.tsx";
-import { formatDateTime, formatDay, formatMoney } from "../../language/format.ts";
+import { formatDateTime, formatMoney } from "../../language/format.ts";
 import { usePollingWindow } from "../../payments/use-polling-window.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
+import type { FormValues } from "../../ui/form.tsx";
 import { PagedList } from "../../ui/loaded.tsx";
 import { Badge, Heading, Row, Rows } from "../../ui/page.tsx";
+import { Debts } from "./debts.tsx";
 import { JobRow } from "./job-row.tsx";
 import { explain, payoutMethods, t } from "./words.ts";
 
@@ -74,23 +76,32 @@ function PayoutWarnings(props: {
   );
 }
 
-const Debts = ({ debts }: { debts: NonNullable<Preview["debts"]> }): VNode => (
-  <>
-    <Heading text={t.debts} />
-    <p class="form-text">{t.debtsHelp}</p>
-    <Rows>
-      {debts.map((job) => (
-        <JobRow
-          key={job.id}
-          job={job}
-          aside={<strong>{formatMoney(job.overpaid ?? 0, job.currency)}</strong>}
-        >
-          {formatDay(job.updatedAt)}
-        </JobRow>
-      ))}
-    </Rows>
-  </>
-);
+/**
+ * The content of a payout's dialog. It keeps the preview with which the dialog was opened, and submits its jobs, so that
+ * the server rejects the payout if they have changed.
+ */
+function PayoutSummary(props: {
+  preview: Preview | undefined;
+  jobs: Preview["items"];
+  isByBank?: boolean;
+}): VNode {
+  const [{ preview, jobs, isByBank }] = useState(props);
+  return (
+    <>
+      <p>{(isByBank ? t.payByBankHelp : t.payOutHelp)({ sum: formatSum(jobs) })}</p>
+      <PayoutWarnings
+        preview={preview}
+        jobs={jobs}
+        bankJobs={jobs.filter(({ way }) => isByBank || way === "bank")}
+      />
+      <input
+        type="hidden"
+        name="jobs"
+        value={JSON.stringify(jobs.map(({ id, net }) => ({ id, net })))}
+      />
+    </>
+  );
+}
 
 export function Payouts(): VNode {
   const path = { id: useBuilding().id };
@@ -101,6 +112,14 @@ export function Payouts(): VNode {
   const rejectedJobs = dueJobs?.filter(({ canPayByBank }) => canPayByBank) ?? [];
   const runs = useList("/buildings/{id}/payout-runs", { path });
   const pendingRun = runs.data?.find(isPending);
+  function payOut({ text }: FormValues, isByBank: boolean): Promise<PayoutRun> {
+    const previewed: { id: string; net: number }[] = JSON.parse(text("jobs"));
+    const body = {
+      previewed,
+      ...(isByBank && { bankJobIds: previewed.map(({ id }) => id) }),
+    };
+    return api.post("/buildings/{id}/payout-runs", { path, body });
+  }
   return (
     <>
       {pendingRun && <RunWatcher key={pendingRun.id} id={pendingRun.id} />}
@@ -109,19 +128,9 @@ export function Payouts(): VNode {
           <DialogButton
             title={t.payByBank}
             explain={explain}
-            onSubmit={() =>
-              api.post("/buildings/{id}/payout-runs", {
-                path,
-                body: { bankJobIds: rejectedJobs.map(({ id }) => id) },
-              })
-            }
+            onSubmit={(values) => payOut(values, true)}
           >
-            <p>{t.payByBankHelp({ sum: formatSum(rejectedJobs) })}</p>
-            <PayoutWarnings
-              preview={preview.data}
-              jobs={rejectedJobs}
-              bankJobs={rejectedJobs}
-            />
+            <PayoutSummary preview={preview.data} jobs={rejectedJobs} isByBank />
           </DialogButton>
         )}
         {payableJobs[0] && (
@@ -129,14 +138,9 @@ export function Payouts(): VNode {
             title={t.payOut}
             openerKind="primary"
             explain={explain}
-            onSubmit={() => api.post("/buildings/{id}/payout-runs", { path })}
+            onSubmit={(values) => payOut(values, false)}
           >
-            <p>{t.payOutHelp({ sum: formatSum(payableJobs) })}</p>
-            <PayoutWarnings
-              preview={preview.data}
-              jobs={payableJobs}
-              bankJobs={payableJobs.filter(({ way }) => way === "bank")}
-            />
+            <PayoutSummary preview={preview.data} jobs={payableJobs} />
           </DialogButton>
         )}
       </Heading>

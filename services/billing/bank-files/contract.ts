@@ -274,7 +274,7 @@ export const TransferSchema = Type.Object({
 
 export const RecordedPaymentSchema = Type.Object({
   id: Type.String(),
-  kind: oneOf("receipt", "repayment", "payout", "refund"),
+  kind: oneOf("receipt", "repayment", "payout", "refund", "bill"),
   accountId: nullable(Id),
   name: nullable(Type.String()),
   day: Day,

@@ -115,6 +115,8 @@ export interface TransferDoc extends ResourceDoc {
   /** For a debit that reverses a credit: the ids of the debts that the credit had paid. */
   reopened?: string[];
   isCash?: boolean;
+  /** A counter that transactions increment when they use this debit for a bill, so that two of them conflict. */
+  turns?: number;
   /**
    * A warning that the transfer may be booked in the wrong building, if several buildings share a bank account. A
    * migration sets it, and it is null once the case has been resolved.

@@ -111,8 +111,8 @@ export function findRecordedCredit(
 }
 
 /**
- * Checks whether a debit duplicates a recorded repayment, payout or refund. For a certain duplicate, both the amount
- * and the IBAN must match. A debit without an IBAN can instead match the total of a payout run (one batch of payouts to
+ * Checks whether a debit duplicates a recorded repayment, payout, refund or bill. For a certain duplicate, both the
+ * amount and the IBAN must match. A debit without an IBAN can instead match the total of a payout run (one batch of payouts to
  * service providers).
  */
 export function findRecordedDebit(

@@ -9,13 +9,14 @@ import type { TransferDoc } from "../bank-files/model.ts";
 import { transfers } from "../bank-files/repository.ts";
 import { addDays, countDaysBetween, toLocalDay } from "../basics/days.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
+import { jobBills } from "../job-bills/repository.ts";
 import { bank } from "../ledger/accounts.ts";
 import { postings } from "../ledger/postings.ts";
 import type { AccountBook } from "../payers/book.ts";
 import { toSignedAmount } from "../payers/item.ts";
 import { loadAccounts } from "../payers/load.ts";
 import { type AccountsTx, items } from "../payers/repository.ts";
-import { payoutRuns } from "../payouts/repository.ts";
+import { payoutAccounts, payoutRuns } from "../payouts/repository.ts";
 import { sumPayouts } from "../payouts/run.ts";
 
 /**
@@ -114,8 +115,8 @@ async function loadManualPayments(
 }
 
 /**
- * Loads the payouts to service providers, and the refunds that an operator has paid from the bank account. Payments
- * that are already linked to a bank transfer are left out.
+ * Loads the payouts to service providers, the bills that a manager has marked as paid without a statement, and the
+ * refunds that an operator has paid from the bank account. Payments that are already linked to a bank transfer are left out.
  */
 async function loadPayoutsAndRefunds(
   tx: AccountsTx,
@@ -133,6 +134,12 @@ async function loadPayoutsAndRefunds(
       account: bank(buildingId),
       at: { $gte: earliestTime },
     })
+    .toArray();
+  const bills = await jobBills(tx)
+    .find({ buildingId, status: "paid", paidOn: days })
+    .toArray();
+  const payees = await payoutAccounts(tx)
+    .find({ _id: { $in: bills.flatMap(({ providerUserId }) => providerUserId ?? []) } })
     .toArray();
   const defaults = { accountId: null, name: null, ibans: [], isTransfer: true };
   const payments: RecordedPayment[] = [
@@ -155,6 +162,25 @@ async function loadPayoutsAndRefunds(
       if (filePayouts.length > 1) sums.set(fileId, sumPayouts(filePayouts));
       return [...parts, ...[...sums].map(([id, sum]) => ({ ...run, id, amount: -sum }))];
     }),
+    ...bills.map(
+      ({
+        _id: id,
+        title: name,
+        paidAmount = 0,
+        currency,
+        paidOn = "",
+        providerUserId,
+      }) => ({
+        ...defaults,
+        id,
+        kind: "bill" as const,
+        name,
+        amount: -paidAmount,
+        currency,
+        day: paidOn,
+        ibans: payees.filter(({ _id }) => _id === providerUserId).map(({ iban }) => iban),
+      }),
+    ),
     ...refunds.map(({ entryId: id, amount, currency, at }) => ({
       ...defaults,
       id,

@@ -24,6 +24,8 @@ export type CorrectionKind =
   | "bill_settled"
   | "bill_reopened"
   | "providers_paid"
+  | "provider_debt_repaid"
+  | "provider_debt_written_off"
   | "payout_account_changed"
   | "run_redrafted"
   | "run_discarded"

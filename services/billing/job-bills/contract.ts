@@ -5,19 +5,19 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
-import { byId, command, Id, oneOf, resource } from "#shared/fields";
+import { byId, command, described, Id, nullable, oneOf, resource } from "#shared/fields";
 import { stateMachine } from "#shared/states";
-import { Currency } from "../basics/schemas.ts";
+import { Amount, Currency, Day } from "../basics/schemas.ts";
 
 /**
  * The allowed status changes of a marketplace job's bill. The job's events may arrive out of order, so a bill can also
- * be created as `open` or `void`, without having been `ordered`.
+ * be created as `open` or `void`, without having been `ordered`. An unpaid bill returns to `ordered` during a dispute.
  */
 export const billStates = stateMachine(["ordered", "open", "void"], {
-  ordered: ["open", "void"],
-  open: ["paid", "void"],
-  paid: ["open"],
-  void: [],
+  ordered: ["open", "paid", "void"],
+  open: ["paid", "void", "ordered"],
+  paid: ["open", "ordered", "void"],
+  void: ["paid"],
 });
 export const billStateMachines = { "the bill of a job on account": billStates };
 
@@ -34,6 +34,18 @@ export const BillSchema = Type.Object(
       description:
         "What the job costs the building, in minor units and including tax. It is 0 until the job has ended.",
     }),
+    isDisputed: Type.Optional(
+      Type.Boolean({
+        description:
+          "True while the job is disputed. Don't pay the bill until that is decided.",
+      }),
+    ),
+    overpaid: Type.Optional(
+      described(
+        Amount,
+        "What the service provider must pay back, in minor units and including tax.",
+      ),
+    ),
     currency: Currency,
     reference: Type.String({
       description:
@@ -66,11 +78,44 @@ export const billActions = {
     result: pageOf(BillSchema),
     rest: { method: "GET", path: "/buildings/{id}/job-bills" },
   }),
-  settleJobBill: action({
+  listJobBillDebits: action({
     summary:
-      "Mark a job's bill as paid, if its payment is in an imported bank statement but was not recognised",
+      "List the bank debits since a bill's order, from which a manager chooses its payment",
     access: "manager",
-    params: byId,
+    params: { id: Id, ...pagingParams },
+    result: pageOf(
+      Type.Object({
+        id: Id,
+        day: Day,
+        name: nullable(Type.String()),
+        text: Type.String(),
+        unused: described(
+          Amount,
+          "The part of the debit that has paid no bill, in minor units and including tax.",
+        ),
+      }),
+    ),
+    rest: { method: "GET", path: "/job-bills/{id}/debits" },
+  }),
+  settleJobBill: action({
+    summary: "Mark a job's bill as paid, if no bank statement has settled it",
+    access: "manager",
+    params: {
+      id: Id,
+      transferIds: Type.Optional(
+        Type.Array(Id, {
+          minItems: 1,
+          maxItems: 20,
+          description: "The bank debits that have paid the bill.",
+        }),
+      ),
+      paidOn: Type.Optional(
+        described(
+          Day,
+          "The day of the payment, if no imported statement reaches that day.",
+        ),
+      ),
+    },
     result: BillSchema,
     rest: command("/job-bills/{id}/settle"),
   }),

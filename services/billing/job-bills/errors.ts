@@ -1,4 +1,4 @@
-import { conflict } from "#backbone/basics";
+import { at, conflict, invalid } from "#backbone/basics";
 
 export const BillNotOpenError = conflict(
   "BILL_NOT_OPEN",
@@ -6,7 +6,16 @@ export const BillNotOpenError = conflict(
 );
 export const BillNotDebitedError = conflict(
   "BILL_NOT_DEBITED",
-  "The bank statements since the order have too few debits to contain this payment. Import the statement that shows it first.",
+  "Which debits have paid the bill? Send transferIds from GET /job-bills/{id}/debits whose unused amounts cover it, or paidOn if no statement reaches the day of the payment.",
+);
+export const BillPaymentDayError = invalid(
+  "BILL_PAYMENT_DAY",
+  "paidOn must be between the day of the order and today, and can't be sent together with transferIds.",
+  at("/paidOn", "is not allowed"),
+);
+export const BillConfirmedError = conflict(
+  "BILL_CONFIRMED",
+  "A bank statement has confirmed this payment. Release its transfer first.",
 );
 export const BillNotPaidError = conflict(
   "BILL_NOT_PAID",

@@ -11,6 +11,15 @@ export async function ensureBillIndexes(db: Db): Promise<void> {
     { key: { buildingId: 1, status: 1, _id: -1 } },
     { key: { providerUserId: 1 } },
     { key: { paidBy: 1 }, unique: true, sparse: true },
+    { key: { "debits.transferId": 1 }, sparse: true },
+    {
+      key: { buildingId: 1, paidOn: 1 },
+      partialFilterExpression: { paidOn: { $gt: "" } },
+    },
+    {
+      key: { buildingId: 1, overpaid: 1 },
+      partialFilterExpression: { overpaid: { $gt: 0 } },
+    },
   ]);
 }
 

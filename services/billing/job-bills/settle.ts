@@ -1,15 +1,22 @@
 /** Finds the payment of a job bill among the debits of the building's bank account, and settles or reopens the bill. */
+import type { Filter } from "mongodb";
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { DAY_MS, earlier } from "#backbone/basics";
 import { revise } from "#shared/revise";
 import { sumAmounts } from "../bank-files/parsed-statement.ts";
 import { transfers } from "../bank-files/repository.ts";
 import { outgoing } from "../ledger/accounts.ts";
-import { type PostingDoc, postEntry, postings } from "../ledger/postings.ts";
+import { credit, type PostingDoc, postEntry, postings } from "../ledger/postings.ts";
 import { toReplaceOperation } from "../payers/load.ts";
 import { payoutAccounts } from "../payouts/repository.ts";
 import { buildMatchBillsJob, hasSubsetWithSum, MATCH_BILLS_JOB_KIND } from "./debits.ts";
-import { BillNotDebitedError, BillNotOpenError, BillNotPaidError } from "./errors.ts";
-import { type BillDoc, buildReopeningEntry, buildSettlementEntry } from "./model.ts";
+import { BillConfirmedError, BillNotPaidError } from "./errors.ts";
+import {
+  type BillDoc,
+  buildBillEntry,
+  buildSettlementEntry,
+  getUnpaidStatus,
+} from "./model.ts";
 import { jobBills, saveBill } from "./repository.ts";
 
 /**
@@ -31,36 +38,50 @@ const sumUnmatchedDebits = async (tx: Tx<"billing">, bill: BillDoc): Promise<num
       .toArray(),
   );
 
-async function settleBill(
+/** Tells the service provider that the price is lower by `amount`, and what they must pay back. */
+export function publishOverpayment(
   tx: Tx<"billing">,
   bill: BillDoc,
-  debit?: PostingDoc,
+  amount: number,
+): void {
+  const {
+    _id: jobId,
+    title,
+    providerUserId: userId,
+    buildingId,
+    currency,
+    overpaid = 0,
+  } = bill;
+  const payload = {
+    jobId,
+    title,
+    userId,
+    buildingId,
+    currency,
+    amount,
+    net: bill.amount,
+    overpaid,
+  };
+  tx.publish("earning.reduced", payload, { aggregateId: jobId });
+}
+
+export async function settleBill(
+  tx: Tx<"billing">,
+  bill: BillDoc,
+  payment: Pick<BillDoc, "paidBy" | "debits" | "paidOn" | "paidAmount" | "overpaid">,
+  day: string,
 ): Promise<BillDoc> {
-  const after: BillDoc = revise(bill, tx.now, {
-    status: "paid",
-    ...(debit && { paidBy: debit.entryId }),
-  });
+  const after: BillDoc = revise(bill, tx.now, { status: "paid", ...payment });
   await saveBill(tx, after);
-  await postEntry(tx, buildSettlementEntry(after, debit?.day));
+  await postEntry(tx, buildSettlementEntry(after, day));
+  if (payment.overpaid) publishOverpayment(tx, after, payment.overpaid);
   return after;
 }
 
 /**
- * Settles a bill whose payment was not recognised automatically, for example because it was paid in parts, together
- * with other bills, or without the reference.
- * @throws BillNotOpenError if the bill is not open
- * @throws BillNotDebitedError if the unmatched bank debits since the order are less than the bill's amount
- */
-export async function settleManually(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
-  if (bill.status !== "open") throw new BillNotOpenError(bill.status);
-  if ((await sumUnmatchedDebits(tx, bill)) < bill.amount) throw new BillNotDebitedError();
-  return settleBill(tx, bill);
-}
-
-/**
- * Guesses whether undoing these bank debits has removed the payment of a manually settled bill. Such a bill has no link
- * to its debit. Returns true if some undone debits to one payee add up to the bill's amount, or if the remaining debits
- * no longer cover all settled bills.
+ * Guesses whether undoing these bank debits has removed the payment of a bill that was settled manually in a release up
+ * to 1.9.0. Such a bill has no link to its debit. Returns true if some undone debits to one payee add up to the bill's
+ * amount, or if the remaining debits no longer cover all settled bills.
  */
 async function hasLostPayment(
   tx: Tx<"billing">,
@@ -97,7 +118,12 @@ export async function reopenBills(
   if (debits.length === 0) return;
   const $or = [
     { paidBy: { $in: debits.map(({ entryId }) => entryId) } },
-    { paidBy: { $exists: false } },
+    { "debits.transferId": { $in: transferIds } },
+    {
+      paidBy: { $exists: false },
+      debits: { $exists: false },
+      paidOn: { $exists: false },
+    },
   ];
   const paidBills = await jobBills(tx)
     .find({ buildingId, status: "paid", $or }, { sort: { paidBy: -1, updatedAt: -1 } })
@@ -106,7 +132,7 @@ export async function reopenBills(
     ({ entryId }) => !paidBills.some(({ paidBy }) => paidBy === entryId),
   );
   for (const bill of paidBills) {
-    if (bill.paidBy || (await hasLostPayment(tx, bill, unmatchedDebits)))
+    if (bill.paidBy || bill.debits || (await hasLostPayment(tx, bill, unmatchedDebits)))
       await reopen(tx, bill);
   }
 }
@@ -115,30 +141,40 @@ export async function reopenBills(
  * Reopens a paid bill at a manager's request. The bank debit that had settled the bill is remembered, so that it is not
  * matched again.
  * @throws BillNotPaidError if the bill is not paid
+ * @throws BillConfirmedError if a bank statement has confirmed the payment that a manager recorded
  */
-export function reopenManually(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
+export async function reopenManually(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
   const { status, paidBy, notPaidBy = [] } = bill;
   if (status !== "paid") throw new BillNotPaidError(status);
+  if (await transfers(tx).findOne({ confirms: { $in: [bill._id] } }))
+    throw new BillConfirmedError();
   return reopen(tx, { ...bill, ...(paidBy && { notPaidBy: [...notPaidBy, paidBy] }) });
 }
 
+/** Reverses the payment of the bill, and any repayment or write-off of what was paid too much. */
 async function reopen(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
-  const { paidBy: _, ...fields } = bill;
+  const { paidBy, debits, paidOn, paidAmount, overpaid, ...fields } = bill;
   const { _id, buildingId, quoteId, version } = bill;
   const after: BillDoc = {
     ...fields,
-    status: "open",
+    status: getUnpaidStatus(bill),
     version: version + 1,
     updatedAt: tx.now,
   };
   await jobBills(tx).bulkWrite([toReplaceOperation(after)]);
-  const settlementPosting = await postings(tx).findOne(
-    { "subject.id": quoteId, cause: /^job\.settled\// },
-    { sort: { _id: -1 } },
+  const paymentPostings = await postings(tx)
+    .find(
+      { "subject.id": quoteId, cause: /^job\.(settled|reopened|repaid|written_off)\// },
+      { sort: { _id: 1 } },
+    )
+    .toArray();
+  const lines = paymentPostings.map(({ account, amount }) => credit(account, amount));
+  const settlement = paymentPostings.findLast(({ cause }) =>
+    cause.startsWith("job.settled/"),
   );
   await postEntry(tx, {
-    ...buildReopeningEntry(bill),
-    ...(settlementPosting && { undoes: settlementPosting.cause }),
+    ...buildBillEntry(bill, `job.reopened/${_id}/${version}`, lines),
+    ...(settlement && { undoes: settlement.cause }),
   });
   await tx.schedule(buildMatchBillsJob(buildingId, `${_id}/reopened/${version}`));
   return after;
@@ -147,7 +183,8 @@ async function reopen(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
 /**
  * Finds the bank debit that paid the bill. Besides the amount, the debit must have the bill's reference or the service
  * provider's IBAN. Otherwise an unrelated debit of the same amount would settle the bill, and the provider would stay
- * unpaid.
+ * unpaid. A debit with the reference may also have the agreed price, because it may be older than a decision that has
+ * reduced the bill.
  */
 async function findMatchingDebit(
   tx: Tx<"billing">,
@@ -157,7 +194,7 @@ async function findMatchingDebit(
     .find(
       {
         ...buildDebitFilter(bill),
-        amount: bill.amount,
+        amount: { $in: [bill.amount, bill.price ?? bill.amount] },
         entryId: { $nin: bill.notPaidBy ?? [] },
       },
       { sort: { _id: 1 } },
@@ -173,12 +210,15 @@ async function findMatchingDebit(
     // transfer without a reference.
     const isForThisBill = /JOB[0-9A-F]{8}/.test(text)
       ? text.includes(bill.reference)
-      : payee !== null && transfer.iban === payee.iban;
-    if (isForThisBill && !(await jobBills(tx).findOne({ paidBy: debit.entryId })))
-      return debit;
+      : debit.amount === bill.amount && payee !== null && transfer.iban === payee.iban;
+    const $or = [{ paidBy: debit.entryId }, { "debits.transferId": transfer._id }];
+    if (isForThisBill && !(await jobBills(tx).findOne({ $or }))) return debit;
   }
   return undefined;
 }
+
+/** For how long the payment of a bill that is not owed is still looked for. */
+const VOID_MATCH_DAYS = 365;
 
 /**
  * The background job that settles a building's unpaid bills for which a matching bank debit exists. It runs whenever a
@@ -189,12 +229,20 @@ export const matchBillsJob: JobKind<"billing", { buildingId: string }> = {
   run:
     async ({ data: { buildingId } }): Promise<Settle<"billing">> =>
     async (tx) => {
-      const openBills = await jobBills(tx)
-        .find({ buildingId, status: "open" }, { sort: { _id: 1 } })
+      const $or: Filter<BillDoc>[] = [
+        { status: "open" },
+        { status: "ordered", amount: { $gt: 0 } },
+        { status: "void", updatedAt: { $gt: earlier(tx.now, VOID_MATCH_DAYS * DAY_MS) } },
+      ];
+      const unpaidBills = await jobBills(tx)
+        .find({ buildingId, $or }, { sort: { _id: 1 } })
         .toArray();
-      for (const bill of openBills) {
+      for (const bill of unpaidBills) {
         const debit = await findMatchingDebit(tx, bill);
-        if (debit) await settleBill(tx, bill, debit);
+        if (!debit) continue;
+        await transfers(tx).updateOne({ _id: debit.subject.id }, { $inc: { turns: 1 } });
+        const payment = { paidBy: debit.entryId, overpaid: debit.amount - bill.amount };
+        await settleBill(tx, bill, payment, debit.day ?? bill.costOn);
       }
     },
   ...untilDone,

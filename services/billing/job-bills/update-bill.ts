@@ -6,6 +6,7 @@ import { postEntry } from "../ledger/postings.ts";
 import { buildMatchBillsJob } from "./debits.ts";
 import { applyJobEventToBill, buildCostEntry } from "./model.ts";
 import { jobBills, saveBill } from "./repository.ts";
+import { publishOverpayment } from "./settle.ts";
 
 /**
  * Updates the bill of a job that the building pays later by bank transfer. The cost is booked when the job ends, and
@@ -23,7 +24,11 @@ export async function updateJobBill(
   if (!bill) return;
   await saveBill(tx, bill);
   await postEntry(tx, buildCostEntry(bill, before?.amount ?? 0));
+  if (before && (bill.overpaid ?? 0) > (before.overpaid ?? 0))
+    publishOverpayment(tx, bill, before.amount - bill.amount);
   // The building may have paid in advance, so a background job searches the existing bank debits for the payment.
-  if (bill.status === "open")
-    await tx.schedule(buildMatchBillsJob(buildingId, `${jobId}/${version}`));
+  if (bill.status === "open" || bill.status === "void")
+    await tx.schedule(
+      buildMatchBillsJob(buildingId, `${jobId}/${version}/${bill.amount}`),
+    );
 }

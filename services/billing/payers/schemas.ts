@@ -188,7 +188,10 @@ export const AccountStatementSchema = Type.Object({
       ),
       invoiceId: nullable(Id),
       number: nullable(Type.String()),
-      text: Type.String({ description: "What the invoice or credit note is for." }),
+      text: Type.String({
+        description:
+          "What the invoice or credit note is for, and what has happened to a job's money.",
+      }),
       amount: described(
         Amount,
         "The amount in minor units and including tax. It is positive for a charge, and negative if it is in the payer's favour.",
@@ -197,6 +200,12 @@ export const AccountStatementSchema = Type.Object({
     }),
   ),
   closing: Amount,
+  reserved: Type.Optional(
+    described(
+      Amount,
+      "What the payer has paid for jobs that have not ended, in minor units and including tax. It is included in `closing`, but pays no other debt.",
+    ),
+  ),
 });
 
 export const WaySchema = oneOf("cash", "transfer", "cheque");

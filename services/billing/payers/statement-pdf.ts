@@ -21,7 +21,8 @@ const LINE_COLOR = "#bbbbbb";
 
 export function renderAccount(input: StatementPdfInput): Promise<Buffer> {
   const { statement, seller, language, today } = input;
-  const { name, address, currency, from, to, opening, lines, closing } = statement;
+  const { name, address, currency, from, to, opening, lines, reserved = 0 } = statement;
+  const closing = statement.closing + reserved;
   const words = statementWords(language);
   const formatDay = (text: string): string =>
     DateTime.fromISO(text).setLocale(words.locale).toLocaleString(DateTime.DATE_MED);
@@ -76,6 +77,9 @@ export function renderAccount(input: StatementPdfInput): Promise<Buffer> {
           formatAmount(line.amount),
           formatAmount(line.balance),
         ]),
+        ...(reserved > 0
+          ? [["", words.reserved, formatAmount(reserved), formatAmount(closing)]]
+          : []),
         bold(["", balanceLabel, "", formatAmount(Math.abs(closing))]),
       ],
     });

@@ -3,6 +3,7 @@
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import { CHUNK_SIZE } from "#backbone/basics";
+import { type Messages, messages } from "#shared/messages";
 import { toLocalDay } from "../basics/days.ts";
 import { refunds } from "../card-payments/repository.ts";
 import { PeriodBackwardsError } from "../invoices/errors.ts";
@@ -38,6 +39,26 @@ const KIND_BY_CAUSE_PREFIX: readonly (readonly [string, LineKind])[] = [
   ["dispute.", "return"],
   ["job.", "job"],
 ];
+
+/**
+ * The postings that move the money for a marketplace job, by the beginning of their `cause`, each with the text that
+ * explains its line. They add up to zero once the job has ended.
+ */
+const JOB_STEPS: readonly (readonly [string, keyof Messages["statement/jobs"]])[] = [
+  ["payment.succeeded", "paid"],
+  ["refund.accepted", "refunded"],
+  ["job.earned", "earned"],
+  ["job.reversed", "reversed"],
+  ["job.returned", "returned"],
+];
+
+const findJobStep = ({ subject, cause }: PostingDoc) =>
+  subject.type === "quote"
+    ? JOB_STEPS.find(([prefix]) => cause.startsWith(prefix))?.[1]
+    : undefined;
+
+const getJobAmount = (posting: PostingDoc): number =>
+  findJobStep(posting) ? posting.amount : 0;
 
 /**
  * Returns a function that finds the invoice or credit note for a posting. It looks for the id in the posting's `cause`
@@ -81,13 +102,15 @@ export async function loadAccountStatement(
     (await postings(db).findOne(postingsFilter))?.currency ??
     "";
   const postingsInRange: (PostingDoc & { day: string })[] = [];
-  let opening = 0;
+  let [opening, reserved] = [0, 0];
   for await (const posting of postings(db)
     .find({ ...postingsFilter, currency })
     .batchSize(CHUNK_SIZE)) {
     const day = posting.day ?? toLocalDay(posting.at, settings.house.timeZone);
+    if (to && day > to) continue;
+    reserved -= getJobAmount(posting);
     if (from && day < from) opening += posting.amount;
-    else if (!to || day <= to) postingsInRange.push({ ...posting, day });
+    else postingsInRange.push({ ...posting, day });
     if (postingsInRange.length > MAX_ACCOUNT_LINES)
       throw new AccountStatementTooLongError(MAX_ACCOUNT_LINES);
   }
@@ -112,6 +135,8 @@ export async function loadAccountStatement(
     const failedAmount = failedRefunds
       .get(cause)
       ?.reduce((sum, refund) => sum + refund.amount, 0);
+    const jobStep = findJobStep(posting);
+    const explanation = jobStep && messages(settings.language)["statement/jobs"][jobStep];
     balance += amount;
     return {
       day,
@@ -122,7 +147,7 @@ export async function loadAccountStatement(
       ...(failedAmount && { failedAmount }),
       invoiceId: document?._id ?? null,
       number: document?.number ?? null,
-      text: document?.lines[0]?.text ?? "",
+      text: [explanation, document?.lines[0]?.text].filter(Boolean).join(": "),
       ...(document?.period && { period: document.period }),
       amount,
       balance,
@@ -139,5 +164,6 @@ export async function loadAccountStatement(
     opening,
     lines,
     closing: balance,
+    ...(reserved > 0 && { reserved }),
   };
 }

@@ -3,7 +3,16 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
-import { byId, creation, described, Id, nullable, oneOf, Time } from "#shared/fields";
+import {
+  byId,
+  command,
+  creation,
+  described,
+  Id,
+  nullable,
+  oneOf,
+  Time,
+} from "#shared/fields";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { csvHeaders, csvParams } from "#shared/text/spreadsheet";
 import { Amount, Currency, IbanEnding } from "../basics/schemas.ts";
@@ -23,6 +32,20 @@ export const payoutEvents = {
     { userId: Id, before: IbanEnding, after: IbanEnding },
     { personal: { of: "userId", blank: { before: null, after: null } } },
   ),
+  /** A refund or a decision has reduced what a service provider gets for a job. */
+  "earning.reduced": event({
+    jobId: Id,
+    title: Type.String(),
+    userId: nullable(Id),
+    buildingId: Id,
+    amount: described(
+      Amount,
+      "By how much the job's price is reduced, in minor units and including tax.",
+    ),
+    net: EarningSchema.properties.net,
+    overpaid: EarningSchema.properties.overpaid,
+    currency: Currency,
+  }),
   /** One service provider has been paid as part of a payout run (a batch of payouts). */
   "payout.created": event({
     runId: Id,
@@ -46,6 +69,7 @@ export const payoutConsumes = [
   "job.booked",
   "quote.accepted",
   "job.status_changed",
+  "job.price_reduced",
   "job.refused",
   "payment.disputed",
 ] as const;
@@ -104,6 +128,13 @@ export const payoutActions = {
     access: "manager",
     params: {
       ...byId,
+      previewed: Type.Optional(
+        Type.Array(Type.Object({ id: Id, net: Amount }), {
+          maxItems: MAX_JOBS_PER_RUN,
+          description:
+            "The jobs that the payout preview has shown as payable. The request is rejected if the run would pay other jobs or amounts.",
+        }),
+      ),
       bankJobIds: Type.Optional(
         Type.Array(Id, {
           minItems: 1,
@@ -152,7 +183,7 @@ export const payoutActions = {
       ),
       debts: Type.Optional(
         Type.Array(Type.Object({ ...EarningSchema.properties, providerId: Id }), {
-          description: `The newest ${MAX_JOBS_PER_RUN} jobs that were refunded after their payout. A run does not deduct their \`overpaid\`.`,
+          description: `The newest ${MAX_JOBS_PER_RUN} jobs that were refunded after their payout, and as many paid bills that were reduced. A run does not deduct their \`overpaid\`.`,
         }),
       ),
       lacksAddress: Type.Optional(
@@ -163,6 +194,22 @@ export const payoutActions = {
       ),
     }),
     rest: { method: "GET", path: "/buildings/{id}/payout-preview" },
+  }),
+  clearProviderDebt: action({
+    summary: "Record what a provider must pay back for a job as repaid, or write it off",
+    access: "manager",
+    params: {
+      id: described(Id, "The job's id."),
+      outcome: oneOf("repaid", "written_off"),
+      amount: Type.Optional(
+        Type.Integer({
+          minimum: 1,
+          description: "In minor units and including tax. The default is the whole debt.",
+        }),
+      ),
+    },
+    result: Type.Object({ overpaid: Amount, currency: Currency }),
+    rest: command("/provider-debts/{id}/clear"),
   }),
   listPayoutRuns: action({
     summary: "List the payout runs of a building",

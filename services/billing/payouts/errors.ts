@@ -20,6 +20,18 @@ export const PayoutRunBusyError = conflict(
   "Somebody else pays out these jobs at this moment. Look at the building's payout runs.",
   { retryAfter: 1 },
 );
+export const PayoutChangedError = conflict(
+  "PAYOUT_CHANGED",
+  "What is due has changed since the preview, so nothing was paid. Load the payout preview again.",
+);
+export const DebtTooLowError = conflict(
+  "PROVIDER_DEBT_TOO_LOW",
+  (overpaid: number) => `The provider owes only ${overpaid} for this job.`,
+);
+export const PayoutPendingError = conflict(
+  "PAYOUT_PENDING",
+  "The payment provider has not confirmed this job's payout yet. If the payout fails, the provider owes nothing.",
+);
 export const NotPayableByBankError = conflict(
   "NOT_PAYABLE_BY_BANK",
   "bankJobIds may only name jobs that have canPayByBank in the payout preview: the job is unpaid, the payment provider has rejected its transfer, and its provider has entered a bank account.",

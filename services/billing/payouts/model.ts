@@ -27,7 +27,7 @@ export interface EarningDoc {
   /** The customer's payment, less refunds. */
   amount: number;
   commission: number;
-  /** The service provider's share of the refunds that were made after the payout. The provider owes it to the building. */
+  /** The service provider's share of the refunds that were made after the payout, until it is repaid or written off. */
   overpaid?: number;
   status: EarningStatus;
   /** The status of the dispute, if the customer's bank has disputed the payment. */

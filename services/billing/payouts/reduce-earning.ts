@@ -21,6 +21,17 @@ export async function reduceEarning(
     overpaid: (before.overpaid ?? 0) + computeNetEarning(refundedAmounts),
   };
   await overwrite(tx, earnings, { ...after, ...debt });
+  const { _id: jobId, title, providerUserId: userId, buildingId, currency } = after;
+  const amounts = {
+    amount: refundedAmounts.amount,
+    net: computeNetEarning(after),
+    ...debt,
+  };
+  tx.publish(
+    "earning.reduced",
+    { jobId, title, userId, buildingId, currency, ...amounts },
+    { aggregateId: jobId },
+  );
   if (before.status !== "payable" && before.status !== "paid_out") return;
   await postEarningRefund(tx, before, refundedAmounts, refund._id);
 }

@@ -35,7 +35,7 @@ export const EarningSchema = Type.Object({
   overpaid: Type.Optional(
     Type.Integer({
       description:
-        "What the service provider must pay back, because the customer was refunded after the payout. Billing neither deducts it from later payouts nor records its repayment.",
+        "What the service provider must pay back, because the customer was refunded after the payout. Later payouts don't deduct it.",
     }),
   ),
   currency: Currency,

@@ -63,6 +63,14 @@ export const MoneyOverviewSchema = Type.Object({
         "Marketplace jobs that are unpaid because the payment provider has rejected their transfer.",
     }),
   ),
+  openBills: Type.Optional(
+    Type.Integer({ description: "Bills for jobs on account that are to be paid." }),
+  ),
+  providerDebts: Type.Optional(
+    Type.Integer({
+      description: "Jobs for which the service provider must pay money back.",
+    }),
+  ),
   draftRuns: Type.Integer({
     description:
       "The number of runs that have draft invoices, including runs of imported charges.",

@@ -1,7 +1,7 @@
 import type { Filter } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
-import { buildCustomerFilters } from "#shared/access/rights";
-import { type Actor, isManagerOf } from "#shared/actor";
+import { buildCustomerFilters, listBuildings } from "#shared/access/rights";
+import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { ENDED_STATUSES, type JobDoc, viewJob } from "../jobs/model.ts";
@@ -20,13 +20,20 @@ export const listJobs = implement("marketplace.listJobs", ({ params, actor, stor
 });
 
 /**
- * Builds the filter for the jobs that the caller may list: their jobs as customer or provider, or all jobs of the given
- * building.
+ * Builds the filter for the jobs that the caller may list: their jobs as customer or provider and the disputes in the
+ * buildings that they manage, or all jobs of the given building.
  * @throws NotFoundError if the caller doesn't manage the given building
  */
 function buildAccessFilter(actor: Actor, buildingId: string | undefined): Filter<JobDoc> {
-  if (buildingId === undefined)
-    return { $or: [...buildCustomerFilters(actor), { providerUserId: actor.userId }] };
+  if (buildingId === undefined) {
+    const disputes: Filter<JobDoc> = {
+      status: "disputed",
+      ...(!isAdmin(actor) && { buildingId: { $in: listBuildings(actor, "manage") } }),
+    };
+    return {
+      $or: [...buildCustomerFilters(actor), { providerUserId: actor.userId }, disputes],
+    };
+  }
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
   return { buildingId };
 }

@@ -1,9 +1,15 @@
 import { implement } from "#shared/domain/implement";
+import { overwrite } from "#shared/mongo/save";
 import { saveJobTransition, saveMove } from "../jobs/change.ts";
 import { loadContact } from "../jobs/contact.ts";
-import { previewCancel, proposeOrAcceptMove, transition } from "../jobs/decisions.ts";
+import {
+  answerDispute,
+  previewCancel,
+  proposeOrAcceptMove,
+  transition,
+} from "../jobs/decisions.ts";
 import { canSee, viewJob } from "../jobs/model.ts";
-import { findVisible, JOB, loadForChange } from "../repository.ts";
+import { findVisible, JOB, jobs, loadForChange } from "../repository.ts";
 import { inSerialTransaction } from "../serial-transaction.ts";
 
 export const transitionJob = implement("marketplace.transitionJob", async (context) => {
@@ -37,6 +43,21 @@ export const moveJob = implement("marketplace.moveJob", async (context) => {
     return viewJob(after, actor, contact);
   });
 });
+
+export const answerJobDispute = implement(
+  "marketplace.answerJobDispute",
+  async (context) => {
+    const { params, actor, ifMatch, store } = context;
+    const { id, text } = params;
+    const job = await inSerialTransaction(store, id, async (tx) => {
+      const before = await loadForChange(tx, JOB, { id, actor, ifMatch }, canSee);
+      const after = answerDispute(before, text, actor, tx.now);
+      await overwrite(tx, jobs, after);
+      return after;
+    });
+    return viewJob(job, actor);
+  },
+);
 
 export const previewJobCancellation = implement(
   "marketplace.previewJobCancellation",

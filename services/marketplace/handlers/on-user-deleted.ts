@@ -44,7 +44,7 @@ export const onUserDeleted = {
     };
     const privateOrders = { customerId: userId, ...PRIVATE_ORDERS };
     await quotes(tx).updateMany(privateOrders, { $set: blankCustomerTexts });
-    await jobs(tx).updateMany(privateOrders, { $set: { reason: null } });
+    await jobs(tx).updateMany(privateOrders, { $set: { reason: null, complaint: null } });
     // Unlinks the user from all orders. An order that the user placed for a building keeps its texts, because it
     // belongs to the building.
     const unlinkCustomer = { $set: { customerId: null, unitId: null } };
@@ -67,7 +67,7 @@ export const onUserDeleted = {
     );
     await jobs(tx).updateMany(
       { providerUserId: userId },
-      { $set: { providerUserId: null, providerName: "" } },
+      { $set: { providerUserId: null, providerName: "", answer: null } },
     );
     await reviews(tx).updateMany({ authorId: userId }, { $set: { authorId: null } });
     const provider = await providers(tx).findOne({ userId });

@@ -1,10 +1,10 @@
-/** Loads the contact details that the customer and the provider of a booked job see of each other. */
+/** Loads the contact details that the customer, the provider and the managers see on a booked job. */
 
 import type { Call, Store } from "#backbone";
 import { can, RIGHTS } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
 import { providers, quotes } from "../repository.ts";
-import { type Contact, ENDED_STATUSES, type JobDoc } from "./model.ts";
+import { type Contact, ENDED_STATUSES, type JobDoc, listActorParties } from "./model.ts";
 
 interface CallerContext {
   actor: Actor;
@@ -26,6 +26,24 @@ export async function loadContact(
   const userId = ENDED_STATUSES.includes(job.status)
     ? null
     : await findCustomerContactId(job, actor, call);
+  return loadCustomerContact(job, userId, call);
+}
+
+/** Loads who is on the customer's side of a job's dispute. Only the managers who may decide it get a result. */
+export async function loadComplainant(
+  job: JobDoc,
+  { actor, call }: CallerContext,
+): Promise<Contact | null> {
+  const hasDispute = job.status === "disputed" || job.decidedAt !== undefined;
+  if (!hasDispute || !listActorParties(job, actor).includes("manager")) return null;
+  return loadCustomerContact(job, job.disputedById ?? job.customerId, call);
+}
+
+async function loadCustomerContact(
+  job: JobDoc,
+  userId: string | null,
+  call: Call,
+): Promise<Contact | null> {
   if (userId === null) return null;
   const { buildingId } = job;
   // Work for the building doesn't take place in the home of the person who ordered it, so that person's unit is not

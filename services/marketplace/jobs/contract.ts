@@ -58,6 +58,40 @@ const moveFields = {
   version: Version,
 };
 
+const statusChange = event(
+  {
+    ...jobFields,
+    startsAt: Time,
+    endsAt: Time,
+    from: JobStatusSchema,
+    to: JobStatusSchema,
+    reason: nullable(Type.String()),
+    ...priceFields,
+    acceptBy: Type.Optional(
+      described(
+        Time,
+        "The time at which delivered work is accepted automatically, unless the customer has responded.",
+      ),
+    ),
+    refundAmount: nullable(
+      Type.Integer({
+        description:
+          "The amount to refund, in minor units and including tax. It is set when the job is cancelled, or its dispute is decided in part.",
+      }),
+    ),
+    paymentId: nullable(Id),
+    onAccount: Type.Optional(
+      Type.Boolean({
+        description:
+          "True if the building has ordered the job without paying in advance. No `job.booked` is published for such a job, and `refundAmount` is the part of the price that the building does not owe.",
+      }),
+    ),
+    actorId: Actor,
+    version: Version,
+  },
+  { personal: { of: "customerId", alsoOf: ["actorId"], blank: { reason: null } } },
+);
+
 export const jobEvents = {
   "job.booked": event({
     ...jobFields,
@@ -67,39 +101,12 @@ export const jobEvents = {
     version: Version,
   }),
   /** Published for every change of a job's status. When a paid job is booked, `job.booked` is published as well. */
-  "job.status_changed": event(
-    {
-      ...jobFields,
-      startsAt: Time,
-      endsAt: Time,
-      from: JobStatusSchema,
-      to: JobStatusSchema,
-      reason: nullable(Type.String()),
-      ...priceFields,
-      acceptBy: Type.Optional(
-        described(
-          Time,
-          "The time at which delivered work is accepted automatically, unless the customer has responded.",
-        ),
-      ),
-      refundAmount: nullable(
-        Type.Integer({
-          description:
-            "The amount to refund, in minor units and including tax. It is set when the job is cancelled.",
-        }),
-      ),
-      paymentId: nullable(Id),
-      onAccount: Type.Optional(
-        Type.Boolean({
-          description:
-            "True if the building has ordered the job without paying in advance. No `job.booked` is published for such a job, and `refundAmount` is the part of the price that the building does not owe.",
-        }),
-      ),
-      actorId: Actor,
-      version: Version,
-    },
-    { personal: { of: "customerId", alsoOf: ["actorId"], blank: { reason: null } } },
-  ),
+  "job.status_changed": statusChange,
+  /**
+   * Follows `job.status_changed` if a dispute is decided in part. A billing node of release 1.9.0 ignores the
+   * `refundAmount` of a completed job, but can't take this event, so the event waits for a newer node.
+   */
+  "job.price_reduced": statusChange,
   /** Published when one side proposes another time for a booked job. `job.moved` follows if the other side accepts. */
   "job.move_proposed": event(moveFields),
   "job.moved": event(moveFields),
@@ -155,7 +162,7 @@ export const jobEvents = {
 export const jobActions = {
   listJobs: action({
     summary:
-      "List the caller's jobs as customer or provider, with the orders of the buildings that they manage. `buildingId`: all jobs in that building",
+      "List the caller's jobs as customer or provider, with the orders and disputes of the buildings that they manage. `buildingId`: all jobs in that building",
     access: "user",
     params: {
       buildingId: Type.Optional(Id),
@@ -198,9 +205,27 @@ export const jobActions = {
     summary:
       "Change the status of a job: start, deliver, accept, ask for changes, dispute, cancel, decide a dispute",
     access: "user",
-    params: { id: Id, to: JobStatusSchema, reason: Type.Optional(text(1_000)) },
+    params: {
+      id: Id,
+      to: JobStatusSchema,
+      reason: Type.Optional(text(1_000)),
+      refundAmount: Type.Optional(
+        Type.Integer({
+          minimum: 1,
+          description:
+            "Decides a dispute in part, together with `to: completed`. It is the part of the price that the customer gets back or does not owe, in minor units and including tax.",
+        }),
+      ),
+    },
     result: JobSchema,
     rest: command("/jobs/{id}/transitions"),
+  }),
+  answerJobDispute: action({
+    summary: "Give the provider's side of a dispute",
+    access: "user",
+    params: { id: Id, text: text(1_000) },
+    result: JobSchema,
+    rest: command("/jobs/{id}/answer"),
   }),
   moveJob: action({
     summary:

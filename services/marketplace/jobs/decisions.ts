@@ -9,6 +9,8 @@ import {
   IllegalJobStepError,
   JobReasonMissingError,
   JobTimeFixedError,
+  NoDisputeToAnswerError,
+  PartialRefundError,
 } from "./errors.ts";
 import {
   DISPUTE_WINDOW_DAYS,
@@ -102,10 +104,11 @@ const findPermittedParty = (
   job: JobDoc,
   parties: readonly Party[],
   to: JobStatus,
+  now: Date,
 ): Party => {
-  const allowedStatuses = listAllowedStatuses(job, parties);
+  const allowedStatuses = listAllowedStatuses(job, parties, now);
   const party = parties.find((candidate) =>
-    listAllowedStatuses(job, [candidate]).includes(to),
+    listAllowedStatuses(job, [candidate], now).includes(to),
   );
   if (!party) throw new IllegalJobStepError(job.status, to, allowedStatuses);
   return party;
@@ -118,7 +121,7 @@ const findPermittedParty = (
 export const previewCancel = (job: JobDoc, actor: Actor, now: Date): CancellationRefund =>
   computeRefund(
     job,
-    findPermittedParty(job, listActorParties(job, actor), "cancelled"),
+    findPermittedParty(job, listActorParties(job, actor), "cancelled", now),
     now,
   );
 
@@ -153,26 +156,56 @@ const STATUSES_NEEDING_REASON: readonly JobStatus[] = ["changes_requested", "dis
 
 /**
  * Returns the job with the status that the actor has requested, after checking that the actor may make this change.
- * @throws IllegalJobStepError, JobReasonMissingError, DisputeTooLateError
+ * @throws IllegalJobStepError, JobReasonMissingError, DisputeTooLateError, PartialRefundError
  */
 export function transition(
   job: JobDoc,
-  { to, reason = null }: { to: JobStatus; reason?: string | null },
+  {
+    to,
+    reason = null,
+    refundAmount,
+  }: { to: JobStatus; reason?: string | null; refundAmount?: number },
   actor: Actor,
   now: Date,
 ): JobDoc {
-  const party = findPermittedParty(job, listActorParties(job, actor), to);
+  const party = findPermittedParty(job, listActorParties(job, actor), to, now);
+  const isPartial = refundAmount !== undefined;
+  const remainingPrice = job.amount - job.refundedAmount;
+  if (
+    isPartial &&
+    (party !== "manager" || to !== "completed" || refundAmount >= remainingPrice)
+  )
+    throw new PartialRefundError(remainingPrice);
   const isCancelledByOther = to === "cancelled" && party !== "customer";
-  if (reason === null && (STATUSES_NEEDING_REASON.includes(to) || isCancelledByOther))
+  if (
+    reason === null &&
+    (STATUSES_NEEDING_REASON.includes(to) || isCancelledByOther || isPartial)
+  )
     throw new JobReasonMissingError(to);
   if (to === "cancelled") return cancel(job, party, reason, now);
   if (job.status === "completed") checkDisputable(job, now);
   const changes = {
     reason,
     ...(to === "completed" && { completedAt: now }),
+    ...(isPartial && { refundAmount }),
     ...(to === "disputed" && job.forBuilding && { disputedById: actor.userId }),
   };
   return withStatus(job, to, changes, now);
+}
+
+/**
+ * Returns the job with the provider's answer to its dispute, which replaces an earlier answer.
+ * @throws NoDisputeToAnswerError
+ */
+export function answerDispute(
+  job: JobDoc,
+  answer: string,
+  actor: Actor,
+  now: Date,
+): JobDoc {
+  if (job.status !== "disputed" || job.providerUserId !== actor.userId)
+    throw new NoDisputeToAnswerError();
+  return revise(job, now, { answer });
 }
 
 function checkDisputable({ completedAt }: JobDoc, now: Date): void {

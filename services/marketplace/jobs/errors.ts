@@ -28,6 +28,16 @@ export const DisputeTooLateError = conflict(
   (until: string) =>
     `A completed job could be disputed until ${until}. The provider has been paid since.`,
 );
+export const NoDisputeToAnswerError = conflict(
+  "NO_DISPUTE_TO_ANSWER",
+  "Only the job's provider can answer a dispute, and only until it is decided.",
+);
+export const PartialRefundError = invalid(
+  "PARTIAL_REFUND_INVALID",
+  (remainingPrice: number) =>
+    `refundAmount is for deciding a dispute with "to": "completed", and must be less than ${remainingPrice}. To refund everything, cancel the job.`,
+  at("/refundAmount", "is not allowed, or too high"),
+);
 export const OnAccountError = forbidden(
   "ON_ACCOUNT_MANAGERS_ONLY",
   "Only a manager of the building can order a job for it.",

@@ -18,7 +18,10 @@ const buildJobFields = (job: JobDoc) => ({
   ticketId: job.ticketId,
 });
 
-/** Publishes `job.status_changed`. If the job has just been booked with a payment, publishes `job.booked` as well. */
+/**
+ * Publishes `job.status_changed`. It adds `job.booked` if the job has just been booked with a payment, and
+ * `job.price_reduced` if its dispute has been decided in part.
+ */
 export function publishJobTransition(
   tx: MarketTx,
   before: JobDoc,
@@ -45,6 +48,8 @@ export function publishJobTransition(
     }),
   };
   tx.publish("job.status_changed", payload, aggregateOf(after));
+  if (after.status === "completed" && refundAmount)
+    tx.publish("job.price_reduced", payload, aggregateOf(after));
   if (after.status !== "booked" || paymentId === null) return;
   tx.publish(
     "job.booked",

@@ -46,6 +46,12 @@ export interface JobDoc extends ResourceDoc, Span {
   reason: string | null;
   /** Whether the provider has given `reason`. Jobs that releases up to 1.7.0 have last changed don't have the field. */
   isProviderReason?: boolean;
+  /** The reason for the dispute, once it is decided. Until then, it is in `reason`. */
+  complaint?: string | null;
+  /** What the provider has said about the dispute. */
+  answer?: string | null;
+  /** The time at which the dispute was decided. The job can't be disputed again. */
+  decidedAt?: Date;
   amount: number;
   currency: string;
   commission: number;
@@ -134,7 +140,8 @@ export const newJob = (
 });
 
 /**
- * Returns the job with a new status. The previous reason and any proposal for a new time are cleared.
+ * Returns the job with a new status. The previous reason and any proposal for a new time are cleared, but the reason
+ * for a dispute is kept as `complaint`.
  * @param allowedStatuses the statuses that the job may change to. The default is all that the state machine allows.
  * @throws IllegalJobStepError
  */
@@ -150,6 +157,7 @@ export function withStatus(
   return revise(job, now, {
     reason: null,
     proposal: null,
+    ...(job.status === "disputed" && { complaint: job.reason, decidedAt: now }),
     ...changes,
     status,
     stepAt: now,
@@ -162,7 +170,7 @@ type Transitions = Readonly<Partial<Record<JobStatus, readonly JobStatus[]>>>;
 const TRANSITIONS_BY_PARTY: Readonly<Record<Party, Transitions>> = {
   customer: {
     payment_pending: ["cancelled"],
-    booked: ["cancelled"],
+    booked: ["cancelled", "disputed"],
     in_progress: ["disputed"],
     delivered: ["completed", "changes_requested", "disputed"],
     changes_requested: ["disputed"],
@@ -191,12 +199,22 @@ export function listActorParties(job: JobDoc, actor: Actor): Party[] {
 export const canSee = (job: JobDoc, actor: Actor): boolean =>
   listActorParties(job, actor).length > 0;
 
-export const listAllowedStatuses = (
+/** Returns whether the agreed time has begun, although the provider has reported no work. */
+export const isAwaitingProvider = ({ status, from }: JobDoc, now: Date): boolean =>
+  status === "booked" && from <= now;
+
+export function listAllowedStatuses(
   job: JobDoc,
   parties: readonly Party[],
-): JobStatus[] => [
-  ...new Set(parties.flatMap((party) => TRANSITIONS_BY_PARTY[party][job.status] ?? [])),
-];
+  now: Date,
+): JobStatus[] {
+  const mayDispute =
+    job.status === "booked" ? isAwaitingProvider(job, now) : !job.decidedAt;
+  const statuses = parties.flatMap(
+    (party) => TRANSITIONS_BY_PARTY[party][job.status] ?? [],
+  );
+  return [...new Set(statuses)].filter((status) => status !== "disputed" || mayDispute);
+}
 
 export interface AutomaticTransition {
   to: JobStatus;
@@ -245,6 +263,19 @@ export function computeNextTransition(job: JobDoc): AutomaticTransition | undefi
   }
 }
 
+function viewDispute(job: JobDoc, actor: Actor) {
+  const isOpen = job.status === "disputed";
+  if (!isOpen && !job.decidedAt) return {};
+  const dispute = {
+    complaint: translateReason(
+      isOpen ? job.reason : (job.complaint ?? null),
+      actor.locale,
+    ),
+    answer: job.answer ?? null,
+  };
+  return { dispute };
+}
+
 export const viewJob = viewOf(
   JobSchema,
   (doc: JobDoc, actor: Actor, contact: Contact | null = null) => ({
@@ -252,6 +283,7 @@ export const viewJob = viewOf(
     side: getActorSide(doc, actor) ?? null,
     canDecide:
       doc.status === "disputed" && listActorParties(doc, actor).includes("manager"),
+    ...viewDispute(doc, actor),
     onAccount: doc.onAccount === true,
     reasonText: translateReason(doc.reason, actor.locale),
     nextStepAt: computeNextTransition(doc)?.at.toISOString() ?? null,

@@ -38,7 +38,7 @@ export const ContactSchema = Type.Object(
     unitName: Type.Optional(
       Type.String({
         description:
-          "The name of the unit in which the customer lives. Only the provider gets it, and only for a resident's private order.",
+          "The name of the unit in which the customer lives. It is given only for a resident's private order.",
       }),
     ),
   },
@@ -73,7 +73,7 @@ export const JobSchema = Type.Object({
   refundAmount: nullable(
     Type.Integer({
       description:
-        "The amount to refund, in minor units and including tax. It is set when the job is cancelled.",
+        "The amount to refund, in minor units and including tax. It is set when the job is cancelled, or its dispute is decided in part.",
     }),
   ),
   refundedAmount: Type.Integer({
@@ -89,7 +89,7 @@ export const JobSchema = Type.Object({
   paymentId: nullable(Id),
   onAccount: Type.Boolean({
     description:
-      "Whether the building has ordered the job without paying in advance. If such a job is cancelled, `refundAmount` is the part of the price that the building does not owe.",
+      "Whether the building has ordered the job without paying in advance. For such a job, `refundAmount` is the part of the price that the building does not owe.",
   }),
   payBefore: nullable(
     described(
@@ -116,6 +116,21 @@ export const JobSchema = Type.Object({
   canDecide: Type.Boolean({
     description: "The job is disputed, and the caller may decide.",
   }),
+  dispute: Type.Optional(
+    Type.Object(
+      {
+        complaint: nullable(Type.String({ description: "Why the job was disputed." })),
+        answer: nullable(Type.String({ description: "The provider's side." })),
+      },
+      { description: "Present if the job is or was disputed. The decision is final." },
+    ),
+  ),
+  complainant: Type.Optional(
+    described(
+      ContactSchema,
+      "The customer's side of a dispute. Only `GET /jobs/{id}` returns it, to managers who may decide.",
+    ),
+  ),
   contact: nullable(ContactSchema),
 });
 

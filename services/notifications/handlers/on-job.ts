@@ -3,6 +3,7 @@ import type { PayloadOf } from "#shared/contract";
 import { findBuilding, findManagers } from "../directory/directory.ts";
 import { type AddressedNotice, notify } from "../planning/notify.ts";
 import { findCustomers } from "../planning/order-recipients.ts";
+import { loadNameLookup } from "../repository.ts";
 import type { WorkTime } from "../templates/market/market.ts";
 import { scheduleAccessChecks } from "../withdrawal/withdraw.ts";
 
@@ -32,11 +33,13 @@ function buildStatusNotices(
 ): AddressedNotice[] {
   const { jobId, customerId, providerUserId, actorId, to: status, reason } = payload;
   const { from, amount, currency, refundAmount, acceptBy, onAccount } = payload;
-  const refundedAmount = status === "cancelled" && !onAccount ? (refundAmount ?? 0) : 0;
+  const refundedAmount = onAccount ? 0 : (refundAmount ?? 0);
   const isInvoiced =
     !onAccount &&
     (status === "completed" || (status === "cancelled" && refundedAmount < amount));
-  const variables = { ...time, status, reason };
+  const reduction = status === "completed" &&
+    refundAmount && { amount: refundAmount, currency };
+  const variables = { ...time, status, reason, ...(reduction && { reduction }) };
   const notice = {
     template: "job_status_changed",
     subject: toSubject(jobId),
@@ -79,6 +82,28 @@ export const isImpartial =
   ({ customerId, providerUserId, actorId }: PayloadOf<"job.status_changed">) =>
   (userId: string): boolean =>
     ![customerId, providerUserId, actorId].includes(userId);
+
+/** Asks these users to decide a dispute, and names the person who has opened it. */
+export async function askForDecision(
+  tx: Tx<"notifications">,
+  event: IncomingEvent<"job.status_changed">,
+  to: string[],
+): Promise<void> {
+  const { jobId, startsAt, endsAt, reason, actorId } = event.payload;
+  const name = (await loadNameLookup(tx, [actorId]))(actorId);
+  await notify(tx, event, {
+    to,
+    template: "job_to_decide",
+    variables: {
+      ...(await loadWorkTime(tx, event.payload, startsAt, endsAt)),
+      reason,
+      name,
+    },
+    reasonBy: actorId,
+    ...(name && { namedId: actorId }),
+    subject: toSubject(jobId),
+  });
+}
 
 type MoveEvent = IncomingEvent<"job.moved"> | IncomingEvent<"job.move_proposed">;
 
@@ -128,7 +153,6 @@ export const onJob = {
       providerUserId,
       from,
       to: status,
-      reason,
     } = event.payload;
     const { onAccount, amount, currency, ticketId } = event.payload;
     if (ticketId && providerUserId && (status === "completed" || status === "cancelled"))
@@ -158,12 +182,21 @@ export const onJob = {
       (userId) => userId !== customerId && !managers.includes(userId),
     );
     await notify(tx, event, ...buildStatusNotices(event, time, otherCustomerIds));
+    if (managers.length > 0) await askForDecision(tx, event, managers);
+  },
+  "earning.reduced": async (event, tx) => {
+    const { jobId, userId, title, amount, net, overpaid, currency } = event.payload;
+    const variables = {
+      title,
+      reduction: { amount, currency },
+      net: { amount: net, currency },
+      ...(overpaid && { debt: { amount: overpaid, currency } }),
+    };
     await notify(tx, event, {
-      to: managers,
-      template: "job_to_decide",
-      variables: { ...time, reason },
-      reasonBy: event.payload.actorId,
-      subject,
+      to: [userId],
+      template: "earning_reduced",
+      variables,
+      subject: toSubject(jobId),
     });
   },
   "payout.created": async (event, tx) => {

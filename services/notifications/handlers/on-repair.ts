@@ -14,7 +14,7 @@ import {
 import { type AddressedNotice, notify } from "../planning/notify.ts";
 import { findCustomers } from "../planning/order-recipients.ts";
 import type { Visit, VisitTemplate } from "../templates/visits.ts";
-import { isImpartial, type onJob } from "./on-job.ts";
+import { askForDecision, isImpartial, type onJob } from "./on-job.ts";
 
 type JobStatusEvent = IncomingEvent<"job.status_changed">;
 type VisitEvent =
@@ -117,18 +117,11 @@ const createVisitHandler =
 
 /** Asks the administrators to decide a dispute if no manager may decide it, because all managers are involved in it. */
 const notifyAdministrators: JobHandler<JobStatusEvent> = async (event, tx, call) => {
-  const { jobId, buildingId } = event.payload;
+  const { buildingId } = event.payload;
   const canDecide = isImpartial(event.payload);
   if ((await findManagers(tx, buildingId)).some(canDecide)) return;
-  const { title, startsAt, endsAt, reason } = event.payload;
-  const timeZone = await findTimeZone(tx, buildingId);
-  await notify(tx, event, {
-    to: (await call("iam.administrators", {})).userIds.filter(canDecide),
-    template: "job_to_decide",
-    variables: { title, startsAt, endsAt, timeZone, reason },
-    reasonBy: event.payload.actorId,
-    subject: { type: "job", id: jobId },
-  });
+  const { userIds } = await call("iam.administrators", {});
+  await askForDecision(tx, event, userIds.filter(canDecide));
 };
 
 const handleStatusChange: JobHandler<JobStatusEvent> = async (event, tx, call) => {

@@ -354,12 +354,12 @@ export type Messages = {
     "body": (values: { when: string | number }) => string;
   };
   "notifications/job_status_changed": {
-    "title": (values: { title: string | number; status: string | boolean }) => string;
+    "title": (values: { title: string | number; status: string | boolean; hasReduction: string | boolean; reduction: string | number }) => string;
     "body": (values: { when: string | number; hasReason: string | boolean; reason: string | number }) => string;
   };
   "notifications/job_to_decide": {
     "title": (values: { title: string | number }) => string;
-    "body": (values: { when: string | number; hasReason: string | boolean; reason: string | number }) => string;
+    "body": (values: { when: string | number; hasName: string | boolean; name: string | number; hasReason: string | boolean; reason: string | number }) => string;
   };
   "notifications/listing_status_changed": {
     "title": (values: { title: string | number; to: string | boolean }) => string;
@@ -500,6 +500,10 @@ export type Messages = {
   "notifications/review_status_changed": {
     "title": (values: { title: string | number; to: string | boolean }) => string;
     "body": (values: { to: string | boolean }) => string;
+  };
+  "notifications/earning_reduced": {
+    "title": (values: { title: string | number; reduction: string | number }) => string;
+    "body": (values: { net: string | number; hasDebt: string | boolean; debt: string | number }) => string;
   };
   "notifications/review_to_check": {
     "title": (values: { title: string | number }) => string;
@@ -678,6 +682,7 @@ export type Messages = {
     "refundFailed": (values: { sum: string | number }) => string;
     "owed": string;
     "credit": string;
+    "reserved": string;
     "settled": string;
     "until": (values: { to: string | number }) => string;
     "span": (values: { from: string | number; to: string | number }) => string;
@@ -693,6 +698,13 @@ export type Messages = {
     "write_off": string;
     "job": string;
     "correction": string;
+  };
+  "statement/jobs": {
+    "paid": string;
+    "refunded": string;
+    "earned": string;
+    "reversed": string;
+    "returned": string;
   };
   "unsubscribe": {
     "ask": (values: { topic: string | number }) => string;

@@ -57,6 +57,7 @@ const WorkCountSchema = Type.Object({
     "moderation_cases",
     "bookings",
     "transfers",
+    "disputes",
     "requests",
     "jobs",
   ),

@@ -27,6 +27,7 @@ export async function countWork(
   const parts = await Promise.all([
     staffBuildingIds.length > 0 || isAdmin(actor) ? countTicketWork(reader) : [],
     managedBuildingIds.length > 0 ? countManagerWork(reader, managedBuildingIds) : [],
+    managedBuildingIds.length > 0 || isAdmin(actor) ? countDisputes(reader) : [],
     isProvider ? countProviderWork(reader) : [],
   ]);
   return parts.flat().filter(({ count }) => count > 0);
@@ -111,6 +112,12 @@ async function countManagerWork(
     workCounts.push(...(await Promise.all(batch.map(countBuildingWork))).flat());
   }
   return workCounts;
+}
+
+async function countDisputes({ list }: TolerantReader): Promise<WorkCount[]> {
+  const jobs = await list("marketplace.listJobs", { status: "disputed", limit });
+  const count = jobs.filter(({ canDecide }) => canDecide).length;
+  return [{ kind: "disputes", buildingId: null, count, isMore: jobs.length === limit }];
 }
 
 async function countProviderWork({ list }: TolerantReader): Promise<WorkCount[]> {

@@ -1,7 +1,7 @@
 /** Tests the laws of money in histories of bookings and jobs. Set `MONEY_SEED` and `MONEY_RUNS` to play other random ones. */
 import { testHistories } from "../../support/money-histories/play.ts";
 
-await testHistories(1, 16, [
+await testHistories(1, 26, [
   // A refund that was paid in cash counts like any other.
   "booking/100/good: cancel@late keep@late goodwillRest",
   "job/50/good: cancel@late keep@late goodwill",
@@ -22,4 +22,14 @@ await testHistories(1, 16, [
   "booking/50/good: cancel@wait chargeback@wait won",
   // A refund after the payout leaves a debt.
   "job/50/good/stripe: complete payout goodwill goodwillRest",
+  "job/50/good: complete payout goodwill repaid goodwill forgiven",
+  // A dispute holds the money back, and is decided once.
+  "job/0/good: noShow payout upheld",
+  "job/0/closed: complete complain payout inPart resend appeal payout",
+  "job/0/good: complete goodwill complain@late inPart@late keep@late",
+  // The statement with a bill's payment may come before, during or after the dispute.
+  "account/0/good: complete transfer statement complain inPart repaid",
+  "account/0/good: complete transfer complain statement upheld forgiven",
+  "account/0/good: complete transfer complain inPart statement",
+  "account/0/good: complete complain transfer inPart transfer appeal",
 ]);

@@ -131,13 +131,17 @@ describe('jobs that are billed to the building ("on account")', () => {
     );
   });
 
-  it("a manager can mark a bill as paid only once the bank statements show outgoing payments that cover it", async () => {
+  it("a manager can mark a bill as paid by choosing debits that cover it", async () => {
     const moved = await trackBalances();
     const jobId = await order(9_000);
     await complete(jobId);
     await importDebit(4_000, "First part");
     await clock.advance(0);
-    const settle = () => rest.as(manager).post(`/job-bills/${jobId}/settle`);
+    async function settle() {
+      const { items } = await read(`/job-bills/${jobId}/debits`);
+      const transferIds = items.map(({ id }: Body) => id);
+      return rest.as(manager).post(`/job-bills/${jobId}/settle`, { transferIds });
+    }
     expect(await code(settle())).toBe("409 BILL_NOT_DEBITED");
     await importDebit(5_000, "Second part");
     expect((await market.ok(200, settle())).status).toBe("paid");

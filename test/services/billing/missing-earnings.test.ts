@@ -186,6 +186,41 @@ it("both previews and the earnings show what a provider owes after refunds, also
   await expectDebt(7_200);
 });
 
+it("a payout run is rejected if its jobs or amounts differ from the previewed ones", async () => {
+  const {
+    id: paymentId,
+    house,
+    providerUserId,
+    deliver,
+    listDue,
+  } = await storeEndedJob();
+  const { id, asManager } = house;
+  await billing.as({ ...newActor("provider", id), userId: providerUserId })(
+    "billing.putPayoutAccount",
+    {
+      holder: "Bright Panes",
+      iban: "DE02120300000000202051",
+    },
+  );
+  await deliver("delivered", "completed", 5);
+  await listDue();
+  const [job] = (await asManager("billing.previewPayoutRun", { id })).items;
+  const payOut = (previewed) => asManager("billing.createPayoutRun", { id, previewed });
+  await asOperator("billing.createRefund", {
+    id: paymentId,
+    amount: 1_000,
+    reason: "goodwill",
+  });
+  const current = { id: job.id, net: 7_200 };
+  for (const previewed of [
+    [],
+    [{ id: job.id, net: job.net }],
+    [current, { id: newId(), net: 1 }],
+  ])
+    await expect(payOut(previewed)).rejects.toMatchObject({ code: "PAYOUT_CHANGED" });
+  expect(await payOut([current])).toMatchObject({ amount: 7_200 });
+});
+
 it.each([
   ["DE89370400440532013000", "DE02120300000000202051", {}],
   ["DE89370400440532013000", "GB33BUKB20201555555555", { isByHand: true }],

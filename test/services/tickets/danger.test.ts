@@ -284,12 +284,14 @@ describe("withdrawal of a ticket by its reporter", () => {
 });
 
 it.each([
-  [GAS, "system:marketplace", "in_progress"],
-  [GAS, newId(), "resolved"],
-  [TAP, "system:marketplace", "resolved"],
+  [GAS, "system:marketplace", "delivered", "in_progress"],
+  [GAS, newId(), "disputed", "in_progress"],
+  [GAS, newId(), "delivered", "resolved"],
+  [TAP, "system:marketplace", "delivered", "resolved"],
+  [TAP, newId(), "disputed", "resolved"],
 ])(
-  "completing a marketplace job resolves its ticket, but automatic completion does not resolve a danger: “%s” (%#)",
-  async (text, actorId, status) => {
+  "completing a marketplace job resolves its ticket, but neither automatic completion nor a decision resolves a danger: “%s” (%#)",
+  async (text, actorId, from, status) => {
     const { report, buildingId } = openBuilding();
     const ticket = await report(text);
     const now = tickets.clock().toISOString();
@@ -314,7 +316,7 @@ it.each([
     };
     for (const step of [
       { from: "payment_pending", to: "booked", version: 2 },
-      { from: "delivered", to: "completed", version: 5 },
+      { from, to: "completed", version: 5 },
     ])
       await tickets.deliver("job.status_changed", { ...job, ...step });
     expect((await ticket.get()).status).toBe(status);

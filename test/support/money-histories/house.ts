@@ -1,5 +1,5 @@
 /** A building with a room and two providers for each refund percentage, in which histories of payments are played. */
-import { buildWorkSlot, WINDOW_CLEANING } from "#harness/market";
+import { buildOfferLines, buildWorkSlot, WINDOW_CLEANING } from "#harness/market";
 import { CARD } from "#harness/paying";
 import { setUpMarketplace } from "../fixtures/marketplace.ts";
 import { waitUntilCalm } from "../fixtures/payment-steps.ts";
@@ -77,6 +77,7 @@ export async function setUpMoneyHouse() {
       });
       return { id, subjectId: id, paid: 1_200 };
     }
+    if (kind === "account") return orderOnAccount(listings[`${way}/${percent}`], time);
     const quote = await market.offered(
       olga,
       firms[way],
@@ -85,7 +86,35 @@ export async function setUpMoneyHouse() {
       9_000,
     );
     const { jobId } = await market.ok(200, market.accept(olga, quote));
-    return { id: jobId, subjectId: quote.id, paid: 9_000, firm: firms[way] };
+    return {
+      id: jobId,
+      subjectId: quote.id,
+      paid: 9_000,
+      firm: firms[way],
+      customer: olga,
+      judge: manager,
+    };
+  }
+  /** No payout or refund can have the price of 7000, so that a statement's debit is never mistaken for one. */
+  async function orderOnAccount(listing, time) {
+    const { id } = await market.ok(201, market.request(manager, listing, { buildingId }));
+    await attempt(pat, "POST", `/quotes/${id}/offers`, {
+      lines: buildOfferLines(7_000),
+      ...time,
+    });
+    const { jobId } = await attempt(manager, "POST", `/quotes/${id}/accept`, {
+      offerVersion: 1,
+      onAccount: true,
+    });
+    return {
+      id: jobId,
+      subjectId: id,
+      paid: 7_000,
+      firm: pat,
+      customer: manager,
+      judge: admin,
+      onAccount: true,
+    };
   }
 
   let pause: object | undefined;
@@ -100,6 +129,12 @@ export async function setUpMoneyHouse() {
     attempt,
     order,
     billing: (name: string) => broker.backbone.database("billing").collection(name),
+    /** Moves the start of a job into the past, because moving the clock would start the other jobs too. */
+    begin: ({ id }) =>
+      broker.backbone
+        .database("marketplace")
+        .collection("work")
+        .updateOne({ _id: id }, { $set: { from: clock() } }),
     pay: (subjectId: string, card: string) =>
       till.payFor(olga, subjectId, card === "good" ? CARD.good : CARD.keepsRefunds),
     findRemote: ({ paymentId }) =>
@@ -109,11 +144,11 @@ export async function setUpMoneyHouse() {
       const fields = { id: this.findRemote(history).id, do: button, amount };
       return (await submit(`${sandbox.url}/dashboard`, fields)).status < 400;
     },
-    async list(path: string) {
+    async list(path: string, who = admin) {
       const items = [];
       for (let cursor = ""; cursor !== null; ) {
         const page = await attempt(
-          admin,
+          who,
           "GET",
           `${path}&limit=100${cursor && `&cursor=${cursor}`}`,
         );

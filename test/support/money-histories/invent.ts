@@ -2,7 +2,7 @@
  * Invents histories of one paid booking or job, such as "job/50/good: cancel@late keep@late". The head names the kind,
  * the percentage that a cancellation refunds, and the card, whose refunds fail if it is "closed". With "/stripe", the
  * provider is paid by transfer. A step with "@late" happens while billing's consumer is paused, and one with "@wait"
- * while the job `send-refund` is paused.
+ * while the job `send-refund` is paused. The kind "account" is a job that the building pays by bank transfer.
  */
 import fc from "fast-check";
 
@@ -11,7 +11,9 @@ const PHASES = {
   calledOff: "cancelled",
   upheld: "cancelled",
   complete: "completed",
-  dismissed: "decided",
+  dismissed: "judged",
+  inPart: "judged",
+  noShow: "complaint",
   complain: "complaint",
 };
 const DISPUTES = { inquiry: "inquiry", chargeback: "open", lost: "lost", won: "won" };
@@ -21,14 +23,27 @@ function weighWork({ phase, isJob, mode }) {
     cancel: 5 * (phase === "booked"),
     calledOff: 1 * (phase === "booked"),
     complete: 3 * (isJob && phase === "booked"),
-    complain: 1 * (phase === "completed"),
+    noShow: 2 * (isJob && phase === "booked"),
+    complain: 3 * (phase === "completed"),
+    appeal: 1.5 * (phase === "judged"),
     upheld: 3 * (phase === "complaint"),
     dismissed: 3 * (phase === "complaint"),
-    payout: 2.5 * (isJob && mode !== "late" && /completed|cancelled/.test(phase)),
+    inPart: 4 * (phase === "complaint"),
+    payout: 2.5 * (isJob && mode !== "late" && !/booked|decided/.test(phase)),
+    repaid: 1 * (phase !== "booked" && isJob && mode !== "late"),
+    forgiven: 0.5 * (phase !== "booked" && isJob && mode !== "late"),
     keep: 4 * (mode === "late" && phase !== "booked"),
     payBack: 1.5 * (mode === "late" && phase === "cancelled"),
   };
 }
+
+const weighBill = ({ phase, mode }) => ({
+  keep: 0,
+  payBack: 0,
+  payout: 0,
+  transfer: 5 * (phase !== "booked" && mode !== "late"),
+  statement: 2 * (phase !== "booked"),
+});
 
 function weighMoney({ phase, mode, dispute, card, hasRefund }) {
   const isFree = dispute !== "open" && dispute !== "lost";
@@ -41,6 +56,7 @@ function weighMoney({ phase, mode, dispute, card, hasRefund }) {
     byHand: (phase === "cancelled" ? 2.5 : 0.5) * isFree,
     byHandAll: 0.6 * (isFree && phase === "cancelled"),
     retry: 1.5 * hasFailed,
+    resend: 1.5 * hasFailed,
     settle: 2 * hasFailed,
     inquiry: 0.3 * (isHeard && dispute === "none"),
     chargeback: 2 * (isHeard && /none|inquiry/.test(dispute)),
@@ -62,24 +78,32 @@ export function inventHistories(seed: number, count: number): string[] {
   function takeStep(state): string[] {
     if (random() < (state.mode ? 0.35 : 0.25))
       state.mode = state.mode ? "" : pick({ late: 1, wait: 1 });
-    const name = pick({ ...weighWork(state), ...weighMoney(state), nothing: 0.01 });
+    const name = pick({
+      ...weighWork(state),
+      ...(state.kind === "account" ? weighBill : weighMoney)(state),
+      nothing: 0.01,
+    });
     const isDecided = name === "payout" && state.phase === "completed";
     state.phase = isDecided ? "decided" : (PHASES[name] ?? state.phase);
     state.dispute = DISPUTES[name] ?? state.dispute;
-    state.hasRefund ||= /cancel|calledOff|upheld|goodwill|byHand/.test(name);
+    state.hasRefund ||= /cancel|calledOff|upheld|inPart|goodwill|byHand/.test(name);
     return name === "nothing" ? [] : [name + (state.mode && `@${state.mode}`)];
   }
   return Array.from({ length: count }, () => {
-    const [kind, card] = [pick({ booking: 2, job: 3 }), pick({ good: 3, closed: 2 })];
+    const [kind, card] = [
+      pick({ booking: 2, job: 4, account: 2 }),
+      pick({ good: 3, closed: 2 }),
+    ];
     const state = {
-      isJob: kind === "job",
+      kind,
+      isJob: kind !== "booking",
       card,
       phase: "booked",
       dispute: "none",
       mode: "",
       hasRefund: false,
     };
-    const way = state.isJob && random() < 0.25 ? "/stripe" : "";
+    const way = kind === "job" && random() < 0.25 ? "/stripe" : "";
     const steps = Array.from({ length: 2 + Math.floor(random() * 6) }, () =>
       takeStep(state),
     ).flat();

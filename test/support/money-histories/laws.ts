@@ -1,5 +1,5 @@
 /** The laws of money that must hold at the end of a history. */
-import { sum, sumPaidBack, toShare } from "./steps.ts";
+import { findListedDebt, sum, sumPaidBack, toShare } from "./steps.ts";
 
 /** Returns the laws that the history has broken, each with the amounts that were found. */
 export async function findBrokenLaws(house, history): Promise<string[]> {
@@ -11,7 +11,6 @@ export async function findBrokenLaws(house, history): Promise<string[]> {
     cause: { $not: /^payment\.fee/ },
   });
   const [invoice] = await load("invoices", { "subject.id": subjectId, kind: "invoice" });
-  const [earning] = await load("earnings", { paymentId });
   const returns = await load("account_items", { paymentId, side: "debt" });
   const unpaid = sum(await load("refunds", { paymentId, status: { $ne: "succeeded" } }));
   const balance = (name: string) =>
@@ -39,7 +38,7 @@ export async function findBrokenLaws(house, history): Promise<string[]> {
     "what the provider is owed is in the preview":
       balance("payable") >= 0 || history.isHeld,
     "what the provider owes is shown":
-      (earning?.overpaid ?? 0) === Math.max(0, balance("payable")),
+      (await findListedDebt(house, history)) === Math.max(0, balance("payable")),
     "the books balance": balance("") === 0,
     "the clearing account has what the payment provider has":
       balance("provider_clearing") === atProvider,

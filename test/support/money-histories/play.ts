@@ -1,10 +1,17 @@
 /** Plays histories of payments side by side, so that they share the pauses of billing and the waits. */
 import { expect, it } from "@jest/globals";
 import { DAY_MS, earlier, later } from "#backbone/basics";
+import { createBillSteps, findBrokenBillLaws } from "./bills.ts";
 import { setUpMoneyHouse } from "./house.ts";
 import { inventHistories } from "./invent.ts";
 import { findBrokenLaws } from "./laws.ts";
-import { createSteps, isBankHolding, payProvider, sum } from "./steps.ts";
+import {
+  checkUndisputed,
+  createSteps,
+  isBankHolding,
+  payProvider,
+  sum,
+} from "./steps.ts";
 
 const BATCH_SIZE = 50;
 
@@ -60,7 +67,7 @@ async function play(house, texts: string[]) {
   const histories = [];
   for (const text of texts) histories.push(await begin(house, text));
   await house.calm();
-  for (const history of histories)
+  for (const history of histories.filter(({ onAccount }) => !onAccount))
     history.paymentId = await house.pay(history.subjectId, history.card);
   await house.calm();
   while (histories.some(({ steps }) => steps.length > 0))
@@ -76,10 +83,19 @@ async function play(house, texts: string[]) {
   await playRound(house, histories, "", () => "payBack");
   await playRound(house, histories, "", () => "settle");
   await playRound(house, jobs, "", () => "payout");
+  const bills = jobs.filter(({ onAccount }) => onAccount);
+  for (const name of ["statement", "transfer", "statement"])
+    await playRound(house, bills, "", () => name);
   await readStuckList(house, histories);
   const results = [];
   for (const history of histories)
-    results.push({ history: history.text, broken: await findBrokenLaws(house, history) });
+    results.push({
+      history: history.text,
+      broken: await (history.onAccount ? findBrokenBillLaws : findBrokenLaws)(
+        house,
+        history,
+      ),
+    });
   return results.filter(({ broken }) => broken.length > 0);
 }
 
@@ -100,7 +116,8 @@ async function playRound(house, histories, mode: string, takeName): Promise<void
   if (names.some((name) => /keep|payBack/.test(name)))
     await readStuckList(house, histories);
   const failed = await house.list("/ops/billing/refunds?status=failed");
-  const steps = createSteps(house);
+  await checkFailedRefundsAreShown(house, histories);
+  const steps = { ...createSteps(house), ...createBillSteps(house) };
   for (const [index, history] of histories.entries()) {
     history.failed = failed.filter(({ paymentId }) => paymentId === history.paymentId);
     if (names[index] !== "payout") await steps[names[index]](history);
@@ -111,6 +128,20 @@ async function playRound(house, histories, mode: string, takeName): Promise<void
   );
   await house.calm();
   for (const history of histories) noteSentRefunds(history, mode);
+}
+
+async function checkFailedRefundsAreShown(house, histories): Promise<void> {
+  const stored = await house.billing("refunds").find({ status: "failed" }).toArray();
+  const lists = [
+    await house.list("/failed-refunds?", house.olga),
+    await house.list(`/failed-refunds?buildingId=${house.buildingId}`, house.manager),
+  ];
+  for (const history of histories) {
+    const sumOwn = (refunds) =>
+      sum(refunds.filter(({ paymentId }) => paymentId === history.paymentId));
+    if (lists.some((list) => sumOwn(list) !== sumOwn(stored)))
+      history.broken.push("a failed refund is shown to the resident and the manager");
+  }
 }
 
 /** Updates the model after billing has sent the refunds that it can send in this mode. */
@@ -153,6 +184,7 @@ async function payOut(house, histories): Promise<void> {
   for (const history of histories) {
     const item = items.find(({ id }) => id === history.id);
     history.isHeld = item?.way === "held";
+    if (item) checkUndisputed(history);
     if (paid.includes(item)) payProvider(history, item.net);
     if (item?.way === "provider") history.transferred += item.net;
   }

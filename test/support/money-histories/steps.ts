@@ -29,6 +29,20 @@ function reduceOpen(history, open: number): void {
   history.claimed = Math.min(history.claimed, history.open);
 }
 
+export async function findListedDebt({ attempt, manager, buildingId }, history) {
+  const { debts = [] } = await attempt(
+    manager,
+    "GET",
+    `/buildings/${buildingId}/payout-preview`,
+  );
+  return debts.find(({ id }) => id === history.id)?.overpaid ?? 0;
+}
+
+export function checkUndisputed(history): void {
+  if (history.hasComplaint && !history.hasEnded)
+    history.broken.push("disputed money goes nowhere");
+}
+
 export function payProvider(history, amount: number): void {
   history.toProvider += amount;
   const kept = isBankHolding(history) ? 0 : history.paid - history.granted;
@@ -43,8 +57,8 @@ export function createSteps(house) {
   const post = (who, path: string, body: object) => attempt(who, "POST", path, body);
   const move = (who, { id }, to: string, reason?: string) =>
     post(who, `/jobs/${id}/transitions`, { to, reason });
-  const refund = ({ paymentId }, amount, reason: string) =>
-    post(manager, `/payments/${paymentId}/refunds`, { amount, reason });
+  const refund = ({ paymentId }, amount, reason: string, resend?: boolean) =>
+    post(manager, `/payments/${paymentId}/refunds`, { amount, reason, resend });
   const resolve = ({ paymentId }, outcome: string) =>
     post(admin, `/ops/billing/payments/${paymentId}/resolve`, { outcome, ...WHY });
 
@@ -55,6 +69,23 @@ export function createSteps(house) {
     if (!isCancelled) return false;
     history.open += grant(history, (history.paid * percent) / 100);
     return Object.assign(history, { hasEnded: true });
+  }
+  async function complain(history) {
+    if (await move(history.customer, history, "disputed", "One window is dirty."))
+      Object.assign(history, { hasEnded: false, hasComplaint: true });
+    else history.broken.push("whoever has paid can object");
+  }
+  async function decideInPart(history) {
+    const refundAmount = history.paid / 5;
+    const decision = { to: "completed", reason: "One of five.", refundAmount };
+    if (!(await post(history.judge, `/jobs/${history.id}/transitions`, decision))) return;
+    history.open += grant(history, refundAmount);
+    history.hasEnded = true;
+  }
+  async function clearDebt(history, outcome: string) {
+    const amount = await findListedDebt(house, history);
+    if (await post(manager, `/provider-debts/${history.id}/clear`, { outcome }))
+      history.toProvider -= amount;
   }
   const complete = async (who, history) =>
     (await move(who, history, "completed", "It is done.")) &&
@@ -69,7 +100,7 @@ export function createSteps(house) {
     });
   }
   async function refundAsGoodwill(history, amount?: number) {
-    const made = await refund(history, amount, "goodwill");
+    const made = await refund(history, amount, "goodwill", false);
     if (made) grant(history, amount ?? made.amount);
     return made;
   }
@@ -77,15 +108,22 @@ export function createSteps(house) {
     house.press(Object.assign(history, { dispute }), button);
 
   return {
-    cancel: (history) => cancel(olga, history, history.percent),
+    cancel: (history) => cancel(history.customer ?? olga, history, history.percent),
     calledOff: (history) => cancel(history.firm ?? manager, history, 100),
     complete: async (history) =>
-      (await move(history.firm, history, "delivered")) && complete(olga, history),
-    complain: async (history) =>
-      (await move(olga, history, "disputed", "One window is dirty.")) &&
-      Object.assign(history, { hasEnded: false, hasComplaint: true }),
-    upheld: (history) => cancel(manager, history, 100),
-    dismissed: (history) => complete(manager, history),
+      (await move(history.firm, history, "delivered")) &&
+      complete(history.customer, history),
+    complain,
+    noShow: async (history) => (await house.begin(history)) && complain(history),
+    async appeal(history) {
+      if (await move(history.customer, history, "disputed", "It is still dirty."))
+        history.broken.push("somebody decides once");
+    },
+    upheld: (history) => cancel(history.judge, history, 100),
+    dismissed: (history) => complete(history.judge, history),
+    inPart: decideInPart,
+    repaid: (history) => clearDebt(history, "repaid"),
+    forgiven: (history) => clearDebt(history, "written_off"),
     goodwill: (history) => refundAsGoodwill(history, history.paid / 4),
     goodwillRest: (history) => refundAsGoodwill(history),
     byHand: (history) => refundForCancellation(history, history.paid / 2),
@@ -106,6 +144,12 @@ export function createSteps(house) {
     },
     retry: ({ failed: [first] }) =>
       first && post(admin, `/ops/billing/refunds/${first.id}/retry`, WHY),
+    async resend(history) {
+      const [{ amount, reason } = {}] = history.failed;
+      if (!amount || !(await refund(history, amount, reason, true))) return;
+      if (reason === "cancellation")
+        history.claimed = Math.min(history.open, history.claimed + amount);
+    },
     async settle(history) {
       const due = history.failed.filter(({ warning }) => !warning);
       for (const { id, amount, reason } of due) {

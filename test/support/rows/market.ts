@@ -299,6 +299,10 @@ export const marketRows = {
     gets: { ok: ["residentA"], 409: ["managerA", "admin"], others: 404 },
     asks: async (house: MatrixFixture) => ({ ...(await job(house)), to: "cancelled" }),
   },
+  "marketplace.answerJobDispute": {
+    gets: { 409: ["residentA", "managerA", "admin"], others: 404 },
+    asks: async (house: MatrixFixture) => ({ ...(await job(house)), text: "I came." }),
+  },
   // The job is not paid yet.
   "marketplace.moveJob": {
     gets: { 409: ["residentA", "managerA", "admin"], others: 404 },
@@ -327,6 +331,11 @@ export const marketRows = {
   "billing.printEarnings": { gets: SELF },
   "billing.createPayoutRun": { gets: failingWith(409, MANAGER), asks: building },
   "billing.listJobBills": { gets: MANAGER, asks: building },
+  "billing.listJobBillDebits": { gets: MANAGER, asks: orderedOnAccount },
+  "billing.clearProviderDebt": {
+    ...NO_RUN,
+    asks: () => ({ id: newId(), outcome: "repaid" }),
+  },
   // Nothing is owed for it yet.
   "billing.settleJobBill": {
     gets: failingWith(409, MANAGER),

@@ -264,7 +264,7 @@ describeInChromium("the staff's ticket list and overview", () => {
     await providerPage.getByLabel("Price").fill("80");
     await providerPage.getByLabel("Day", { exact: true }).fill(inDays(3));
     await press(providerPage, "Send the offer");
-    await press(page, "Order and pay €80.00");
+    await press(page, "Order for €80.00, to be paid later");
     await page.waitForURL("**/jobs/*");
     await rest.settled();
     expect(await get(`/tickets/${id}`)).toMatchObject({ status: "in_progress" });

@@ -301,7 +301,7 @@ describeInChromium("the marketplace", () => {
       }),
     );
     await go(office, `/quotes/${quoteRequest.id}`);
-    await button(office, "Order and pay €120.00").click();
+    await button(office, "Order for €120.00, to be paid later").click();
     await sees(office, "on the building's account");
     await look(office, "job-on-account");
     const { items } = await market.ok(

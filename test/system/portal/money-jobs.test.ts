@@ -210,7 +210,9 @@ describeInChromium("occasional billing tasks", () => {
     await link(page, "Bright Windows").waitFor();
     await page.getByText(`Pat · IBAN ${BOB.slice(0, 4)}`).waitFor();
     await look(page, "jobs-providers");
-    await submit(page, "Mark as paid", {});
+    await button(page, "Mark as paid").click();
+    await page.getByRole("dialog").getByLabel("€90.00").check();
+    await submitDialog(page);
     await submit(page, "Pay out", {});
     expect(await download(page, "File for the bank")).toContain(BOB);
     await look(page, "jobs-paid-out");

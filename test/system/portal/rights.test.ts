@@ -95,7 +95,7 @@ describeInChromium("deleted accounts and changed roles", () => {
 
     const page = await logIn(manager, "/app/");
     await page.getByRole("main").getByRole("link", { name: "Answer the offer" }).click();
-    await press(page, "Order and pay");
+    await press(page, "Order for");
     await sees(page, "Offer accepted");
     await sees(page, "Leaver");
     await look(page, "building-order");

@@ -4,12 +4,18 @@ import { mapPage } from "#backbone/contracts";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { transfers } from "../../bank-files/repository.ts";
 import { type CorrectionKind, publishCorrection } from "../../basics/audit.ts";
 import { checkManages, type ManagedChange } from "../../invoices/repository.ts";
 import { payoutAccounts } from "../../payouts/repository.ts";
 import { type BillDoc, viewBill } from "../model.ts";
 import { jobBills } from "../repository.ts";
-import { reopenManually, settleManually } from "../settle.ts";
+import { reopenManually } from "../settle.ts";
+import {
+  buildCandidateFilter,
+  loadUnusedAmounts,
+  settleManually,
+} from "../settle-manually.ts";
 
 export const listJobBills = implement(
   "billing.listJobBills",
@@ -35,6 +41,26 @@ export const listJobBills = implement(
   },
 );
 
+export const listJobBillDebits = implement(
+  "billing.listJobBillDebits",
+  async ({ params, actor, store: { db } }) => {
+    const bill = await jobBills(db).findOne({ _id: params.id });
+    if (!bill || !isManagerOf(actor, bill.buildingId))
+      throw new NotFoundError("The bill");
+    const page = await findPage(
+      transfers(db),
+      buildCandidateFilter(bill),
+      params,
+      (debit) => debit,
+    );
+    const getUnused = await loadUnusedAmounts(db, page.items);
+    return mapPage(page, (debit) => {
+      const { _id: id, day, name, text } = debit;
+      return { id, day, name, text, unused: getUnused(debit) };
+    });
+  },
+);
+
 /**
  * Loads a bill that a manager is about to change, and publishes the change for the audit log.
  * @throws NotFoundError if the bill doesn't exist, or the actor doesn't manage its building
@@ -55,14 +81,14 @@ async function loadBillForCorrection(
 
 export const settleJobBill = implement(
   "billing.settleJobBill",
-  ({ params: { id }, actor, ifMatch, store }) =>
+  ({ params: { id, ...payment }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const bill = await loadBillForCorrection(tx, "bill_settled", {
         id,
         actor,
         ifMatch,
       });
-      return viewBill(await settleManually(tx, bill));
+      return viewBill(await settleManually(tx, bill, payment));
     }),
 );
 

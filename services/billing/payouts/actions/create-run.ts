@@ -2,6 +2,7 @@ import type { Tx } from "#backbone";
 import { NotFoundError, newId } from "#backbone/basics";
 import { isWriteConflict } from "#backbone/support";
 import { isManagerOf } from "#shared/actor";
+import type { ParamsOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { KeyedQueue } from "#shared/flow/keyed-queue";
 import { publishCorrection } from "../../basics/audit.ts";
@@ -15,9 +16,10 @@ import { loadDueEarnings, loadTransferFailures } from "../due.ts";
 import {
   NothingToPayOutError,
   NotPayableByBankError,
+  PayoutChangedError,
   PayoutRunBusyError,
 } from "../errors.ts";
-import { computeNetEarning, type EarningDoc } from "../model.ts";
+import { computeNetEarning, type EarningDoc, viewEarning } from "../model.ts";
 import { earnings, payoutRuns } from "../repository.ts";
 import { newPayoutRun, type Payout, type PayoutRunDoc, viewPayoutRun } from "../run.ts";
 import { buildTransferJob } from "../send-transfer.ts";
@@ -38,11 +40,11 @@ const buildingQueue = new KeyedQueue();
 export const createPayoutRun = implement(
   "billing.createPayoutRun",
   async ({ params, actor, store }) => {
-    const { id: buildingId, bankJobIds } = params;
+    const { id: buildingId } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
     try {
       return await buildingQueue.run(buildingId, () =>
-        store.inTransaction((tx) => executePayoutRun(tx, buildingId, bankJobIds)),
+        store.inTransaction((tx) => executePayoutRun(tx, params)),
       );
     } catch (error) {
       throw isWriteConflict(error) ? new PayoutRunBusyError() : error;
@@ -74,10 +76,15 @@ async function chooseSources(
   return { byBank, byTransfer: [] };
 }
 
+const describeJobs = (jobs: readonly { id: string; net: number }[]): string =>
+  jobs
+    .map(({ id, net }) => `${id}/${net}`)
+    .sort()
+    .join();
+
 async function executePayoutRun(
   tx: Tx<"billing">,
-  buildingId: string,
-  bankJobIds?: string[],
+  { id: buildingId, bankJobIds, previewed }: ParamsOf<"billing.createPayoutRun">,
 ) {
   const { byBank: dueEarnings, byTransfer } = await chooseSources(
     tx,
@@ -87,6 +94,12 @@ async function executePayoutRun(
   const accounts = await loadPayoutAccounts(tx, dueEarnings);
   const building = { buildingId, ...toSeller(await findSettings(tx, buildingId)) };
   const transferEarnings = byTransfer.map(({ earning }) => earning);
+  const paidJobs = dueEarnings
+    .filter(({ providerUserId }) => accounts.some(({ _id }) => _id === providerUserId))
+    .concat(transferEarnings)
+    .map((earning) => viewEarning(earning));
+  if (previewed && describeJobs(previewed) !== describeJobs(paidJobs))
+    throw new PayoutChangedError();
   const payoutRun = newPayoutRun(
     newId(),
     building,

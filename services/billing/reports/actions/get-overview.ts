@@ -3,11 +3,13 @@ import type { Db } from "mongodb";
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { statements, transfers } from "../../bank-files/repository.ts";
+import { loadProviderDebts } from "../../bookings-and-jobs/provider-debts.ts";
 import { refunds } from "../../card-payments/repository.ts";
 import { listPeriods } from "../../house-fees/open-periods.ts";
 import { plans, runs } from "../../house-fees/repository.ts";
 import { invoices } from "../../invoices/repository.ts";
 import { OVERPAID_FILTER } from "../../invoices/search.ts";
+import { jobBills } from "../../job-bills/repository.ts";
 import { type Calendar, toLocalDay } from "../../ledger/calendar.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { countFailedPayouts } from "../../payouts/due.ts";
@@ -101,6 +103,8 @@ export const getOverview = implement(
         ...OVERPAID_FILTER,
       }),
       failedPayouts: await countFailedPayouts(db, buildingId, now),
+      openBills: await jobBills(db).countDocuments({ buildingId, status: "open" }),
+      providerDebts: (await loadProviderDebts(db, { buildingId })).length,
       draftRuns: draftRunIds.length,
       uploadAgain: statementToReimport !== null,
       closedUntil: calendar.closedUntil,

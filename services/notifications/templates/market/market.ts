@@ -21,14 +21,17 @@ export interface MarketVariables {
     status: string;
     reason: string | null;
     refund?: Money;
+    /** By how much a decision has reduced the price. */
+    reduction?: Money | null;
     acceptBy?: string;
   };
-  job_to_decide: WorkTime & { reason: string | null };
+  job_to_decide: WorkTime & { reason: string | null; name?: string | null };
   review_waiting: { title: string };
   listing_to_review: { title: string };
   listing_status_changed: { title: string; to: string };
   review_to_check: { title: string };
   review_status_changed: { title: string; to: string };
+  earning_reduced: { title: string; reduction: Money; net: Money; debt?: Money };
   payout_created: { paid: Money; jobs: number; isByHand?: boolean };
 }
 /**
@@ -64,6 +67,7 @@ export const MARKET_TEMPLATES: Readonly<Record<MarketTemplate, TemplateDef>> = {
   listing_status_changed: MARKET_TEMPLATE,
   review_to_check: MARKET_TEMPLATE,
   review_status_changed: MARKET_TEMPLATE,
+  earning_reduced: MARKET_TEMPLATE,
   payout_created: MARKET_TEMPLATE,
 };
 
@@ -99,13 +103,20 @@ export const MARKET_SAMPLES: MarketVariables = {
     ...work,
     status: "delivered",
     reason: null,
+    reduction: null,
     acceptBy: "2030-03-09T10:00:00.000Z",
   },
-  job_to_decide: { ...work, reason: "Two windows were left out." },
+  job_to_decide: { ...work, reason: "Two windows were left out.", name: "Ann Oak" },
   review_waiting: { title: work.title },
   listing_to_review: { title: work.title },
   listing_status_changed: { title: work.title, to: "hidden" },
   review_to_check: { title: work.title },
   review_status_changed: { title: work.title, to: "hidden" },
+  earning_reduced: {
+    title: work.title,
+    reduction: { ...price, amount: 2_000 },
+    net: { ...price, amount: 5_400 },
+    debt: { ...price, amount: 1_800 },
+  },
   payout_created: { paid: { amount: 7_200, currency: "EUR" }, jobs: 3, isByHand: false },
 };

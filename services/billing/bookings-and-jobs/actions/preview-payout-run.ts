@@ -5,16 +5,15 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { billingSettings } from "../../invoices/repository.ts";
 import { toSeller } from "../../invoices/settings.ts";
-import { loadDueEarnings, loadTransferFailures } from "../due.ts";
-import { type EarningDoc, viewEarning } from "../model.ts";
-import { earnings } from "../repository.ts";
-import { MAX_JOBS_PER_RUN } from "../schemas.ts";
-import { isLeftOutOfFile, needsPayerAddress } from "../sepa-countries.ts";
+import { loadDueEarnings, loadTransferFailures } from "../../payouts/due.ts";
+import { type EarningDoc, viewEarning } from "../../payouts/model.ts";
+import { isLeftOutOfFile, needsPayerAddress } from "../../payouts/sepa-countries.ts";
 import {
   findPayableByBank,
   groupByPayoutSource,
   loadPayoutAccounts,
-} from "../sources.ts";
+} from "../../payouts/sources.ts";
+import { loadProviderDebts } from "../provider-debts.ts";
 
 const viewWithProvider = (earning: EarningDoc) => ({
   ...viewEarning(earning),
@@ -33,12 +32,7 @@ export const previewPayoutRun = implement(
         ({ way, canPayByBank, isByHand, currency }) =>
           (way === "bank" || canPayByBank) && !isByHand && currency === "EUR",
       );
-      const debts = await earnings(tx)
-        .find(
-          { buildingId: id, overpaid: { $gt: 0 } },
-          { sort: { _id: -1 }, limit: MAX_JOBS_PER_RUN },
-        )
-        .toArray();
+      const debts = await loadProviderDebts(tx, { buildingId: id });
       return {
         items,
         ...(debts.length > 0 && { debts: debts.map(viewWithProvider) }),

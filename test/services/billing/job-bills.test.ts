@@ -1,0 +1,232 @@
+/** Tests the bills of jobs on account: disputes, what a provider must pay back, and marking a bill as paid. */
+import { describe, expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import { jobBills } from "../../../services/billing/job-bills/repository.ts";
+import { noteOverpaidBills } from "../../../services/billing/migrations/note-overpaid-bills.ts";
+import { newActor } from "../../support/services/actors.ts";
+import { setUpBilling } from "../../support/services/billing.ts";
+
+const billing = await setUpBilling();
+const rejects = (request, code) => expect(request).rejects.toMatchObject({ code });
+
+async function openHouse() {
+  const house = await billing.openHouse();
+  const { id: buildingId, asManager } = house;
+  async function completeJob(amount = 30_000) {
+    const [id, time] = [newId(), billing.clock().toISOString()];
+    const job = {
+      jobId: id,
+      quoteId: newId(),
+      title: "Repair the gate",
+      providerId: newId(),
+      providerUserId: newId(),
+      customerId: null,
+      buildingId,
+      ticketId: null,
+      startsAt: time,
+      endsAt: time,
+      reason: null,
+      amount,
+      currency: "EUR",
+      commission: 0,
+      paymentId: null,
+      onAccount: true,
+      actorId: newId(),
+    };
+    const deliver = (
+      from,
+      to,
+      version,
+      refundAmount = null,
+      type = "job.status_changed",
+    ) => billing.deliver(type, { ...job, from, to, version, refundAmount });
+    const get = async () =>
+      (await asManager("billing.listJobBills", { id: buildingId })).items.find(
+        (bill) => bill.id === id,
+      );
+    await deliver("delivered", "completed", 5);
+    return {
+      id,
+      get,
+      deliver,
+      reference: (await get()).reference,
+      dispute: () => deliver("completed", "disputed", 6),
+      settle: (params = {}) => asManager("billing.settleJobBill", { id, ...params }),
+      reopen: () => asManager("billing.reopenJobBill", { id }),
+      clear: (outcome, amount?) =>
+        asManager("billing.clearProviderDebt", {
+          id,
+          outcome,
+          ...(amount && { amount }),
+        }),
+      listDebits: async () =>
+        (await asManager("billing.listJobBillDebits", { id })).items,
+    };
+  }
+  return {
+    ...house,
+    completeJob,
+    debit: (amount, text) =>
+      house.upload([{ amount, text, day: billing.day(), direction: "DBIT" }]),
+    listDebts: async () =>
+      ((await asManager("billing.previewPayoutRun", { id: buildingId })).debts ?? []).map(
+        ({ overpaid }) => overpaid,
+      ),
+    overview: () => billing.call("billing.getOverview", { buildingId }),
+  };
+}
+
+describe("a disputed bill", () => {
+  it("is not offered for payment until the provider has won", async () => {
+    const house = await openHouse();
+    const bill = await house.completeJob();
+    await bill.dispute();
+    expect(await bill.get()).toMatchObject({ status: "ordered", isDisputed: true });
+    expect(await house.overview()).toMatchObject({ openBills: 0 });
+    await rejects(bill.settle(), "BILL_NOT_OPEN");
+    await bill.deliver("disputed", "completed", 7);
+    expect(await bill.get()).toMatchObject({
+      status: "open",
+      isDisputed: false,
+      amount: 30_000,
+    });
+    expect(await house.overview()).toMatchObject({ openBills: 1 });
+  });
+
+  it("is reduced by job.price_reduced after a node of 1.9.0 has booked the decision at the full price", async () => {
+    const house = await openHouse();
+    const bill = await house.completeJob();
+    await bill.deliver("disputed", "completed", 7);
+    for (const _ of [1, 2])
+      await bill.deliver("disputed", "completed", 7, 6_000, "job.price_reduced");
+    expect(await house.balances()).toEqual({ outgoing: 24_000, payable: -24_000 });
+  });
+});
+
+describe("a paid bill that is not owed", () => {
+  async function payAndCancel() {
+    const house = await openHouse();
+    const bill = await house.completeJob();
+    const statement = await house.debit("300.00", bill.reference);
+    await bill.dispute();
+    await bill.deliver("disputed", "cancelled", 7, 30_000);
+    return { house, bill, statement };
+  }
+
+  it("is a debt until it is repaid or written off", async () => {
+    const { house, bill } = await payAndCancel();
+    expect(await house.listDebts()).toEqual([30_000]);
+    expect(await house.overview()).toMatchObject({ providerDebts: 1 });
+    expect(await billing.published("earning.reduced", { jobId: bill.id })).toMatchObject([
+      { net: 0, overpaid: 30_000 },
+    ]);
+    await rejects(
+      billing.as(newActor("manager", newId()))("billing.clearProviderDebt", {
+        id: bill.id,
+        outcome: "repaid",
+      }),
+      "NOT_FOUND",
+    );
+    await rejects(bill.clear("repaid", 30_001), "PROVIDER_DEBT_TOO_LOW");
+    await house.upload([{ amount: "200.00", day: billing.day() }]);
+    await bill.clear("repaid", 20_000);
+    expect(await house.listDebts()).toEqual([10_000]);
+    await bill.clear("written_off");
+    expect(await house.listDebts()).toEqual([]);
+    expect(await house.balances()).toEqual({ bank: -10_000, written_off: 10_000 });
+  });
+
+  it("leaves neither a debt nor a write-off if its statement is withdrawn", async () => {
+    const { house, bill, statement } = await payAndCancel();
+    await bill.clear("written_off", 10_000);
+    await house.asManager("billing.withdrawStatement", {
+      id: statement.id,
+      reason: "The wrong file.",
+    });
+    expect(await bill.get()).toMatchObject({ status: "void" });
+    expect([await house.listDebts(), await house.balances()]).toEqual([[], {}]);
+  });
+
+  it.each(["paid", "open"])(
+    "gets its debt from a migration if 1.9.0 has left it %s",
+    async (status) => {
+      const { house, bill } = await payAndCancel();
+      await jobBills(billing.db).updateOne(
+        { _id: bill.id },
+        { $set: { status }, $unset: { overpaid: "", price: "" } },
+      );
+      await noteOverpaidBills(billing.db, { info() {} });
+      expect(await bill.get()).toMatchObject({ status: "paid", overpaid: 30_000 });
+      expect(await house.listDebts()).toEqual([30_000]);
+    },
+  );
+});
+
+describe("marking a bill as paid", () => {
+  it("needs a chosen debit, which covers several bills up to its amount", async () => {
+    const house = await openHouse();
+    const bills = [
+      await house.completeJob(),
+      await house.completeJob(),
+      await house.completeJob(),
+    ];
+    const [first, second, third] = bills;
+    const statement = await house.debit("700.00", "Invoices 17 and 18");
+    await rejects(first.settle(), "BILL_NOT_DEBITED");
+    await rejects(first.settle({ paidOn: billing.day() }), "BILL_NOT_DEBITED");
+    await rejects(first.settle({ transferIds: [newId()] }), "BILL_NOT_DEBITED");
+    const transferIds = (await first.listDebits()).map(({ id }) => id);
+    const results = await Promise.allSettled(
+      bills.map((bill) => bill.settle({ transferIds })),
+    );
+    expect(results.map(({ reason }) => reason?.code).sort()).toEqual([
+      "BILL_NOT_DEBITED",
+      undefined,
+      undefined,
+    ]);
+    expect(await third.listDebits()).toMatchObject([{ unused: 10_000 }]);
+    expect(await house.balances()).toEqual({
+      outgoing: 100_000,
+      payable: -30_000,
+      bank: -70_000,
+    });
+    await house.asManager("billing.withdrawStatement", {
+      id: statement.id,
+      reason: "The wrong file.",
+    });
+    for (const bill of [first, second, third])
+      expect((await bill.get()).status).toBe("open");
+    expect(await house.balances()).toEqual({ outgoing: 90_000, payable: -90_000 });
+  });
+
+  it("can't use a debit that has settled another bill automatically", async () => {
+    const house = await openHouse();
+    const [first, second] = [await house.completeJob(), await house.completeJob()];
+    await house.debit("300.00", first.reference);
+    const [{ id, unused }] = await second.listDebits();
+    expect(unused).toBe(0);
+    await rejects(second.settle({ transferIds: [id] }), "BILL_NOT_DEBITED");
+  });
+
+  it("counts the cost once in a building without statements, also if a statement follows", async () => {
+    const house = await openHouse();
+    const bill = await house.completeJob();
+    await rejects(bill.settle({ paidOn: "2020-01-01" }), "BILL_PAYMENT_DAY");
+    await bill.settle();
+    await bill.reopen();
+    expect(await house.balances()).toEqual({ outgoing: 30_000, payable: -30_000 });
+    await bill.settle({ paidOn: billing.day() });
+    expect(await house.balances()).toEqual({ outgoing: 30_000, bank: -30_000 });
+    await house.debit("300.00", "Invoice 17");
+    const [{ id }] = (
+      await house.asManager("billing.listTransfers", {
+        id: house.id,
+        direction: "out",
+        status: "open",
+      })
+    ).items;
+    await house.asManager("billing.confirmTransfer", { id, recordedIds: [bill.id] });
+    expect(await house.balances()).toEqual({ outgoing: 30_000, bank: -30_000 });
+    await rejects(bill.reopen(), "BILL_CONFIRMED");
+  });
+});
