@@ -35,6 +35,7 @@ export const PROMOTED_TESTS: readonly string[] = [
   // and the main tasks in the portal.
   "system/stored-formats",
   "system/earlier-version",
+  "system/mixed-releases",
   "system/released-domain",
   "system/released-library",
   "system/library",
