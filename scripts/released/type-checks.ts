@@ -107,6 +107,9 @@ function readDeclaration(statement: Statement) {
   return {
     kind: node.type,
     id: named.id,
+    isMapped:
+      node.type === "TSTypeAliasDeclaration" &&
+      node.typeAnnotation.type === "TSMappedType",
     generics: generics?.type === "TSTypeParameterDeclaration" ? generics : undefined,
   };
 }
@@ -121,15 +124,20 @@ function rewrite(text: string, exported: readonly Export[]): string {
     .map((statement) => {
       const declared = readDeclaration(statement);
       if (!declared) return sliceSource(statement);
-      const { kind, id, generics } = declared;
+      const { kind, id, generics, isMapped } = declared;
       const matchingExport = exported.find(({ local }) => local === id.name);
       // A class that no entry point exports is internal. It is replaced by `any`, so that changes to it aren't
       // reported.
       if (!matchingExport && kind === "ClassDeclaration")
         return `export type ${id.name}${sliceSource(generics)} = any; export declare const ${id.name}: any;`;
       if (!matchingExport) return sliceSource(statement);
-      const args = generics ? `<${generics.params.map(({ name }) => name)}>` : "";
-      checks.add(toCheck(matchingExport, kind, sliceSource(generics), args));
+      // The compiler can't compare two mapped types whose parameters are unknown, so these get their constraints.
+      const args = generics?.params.map(({ name, constraint }) =>
+        isMapped && constraint ? sliceSource(constraint) : name,
+      );
+      checks.add(
+        toCheck(matchingExport, kind, sliceSource(generics), args ? `<${args}>` : ""),
+      );
       const renamed = `${sliceSource({ ...statement, end: id.start })}Released${sliceSource({ ...statement, start: id.start })}`;
       // Private and protected members are removed, because the compiler never treats two classes with such members as
       // compatible.
