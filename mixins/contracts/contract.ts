@@ -106,14 +106,40 @@ export const event = <P extends TProperties>(
   options: EventOptions<FieldsOf<P>> = {},
 ): EventDef<FieldsOf<P>> => versionedEvent([], payload, options);
 
+/** An older version of an event, whose payload `P` is converted to `R`. */
+export interface OlderVersion<P, R> extends EventVersion {
+  /** Carries the TypeScript types. It has no value at run time. */
+  readonly types?: { payload: P; result: R };
+}
+
+/** A converter's result is inferred with readonly arrays, so it is compared with a readonly payload. */
+type DeepReadonly<T> = T extends object
+  ? { readonly [K in keyof T]: DeepReadonly<T[K]> }
+  : T;
+
+/** Requires that each converter in the list `V` returns the payload of the next version. */
+type ConversionChain<V, Current> = V extends readonly [unknown, ...infer Rest]
+  ? readonly [
+      OlderVersion<
+        unknown,
+        DeepReadonly<
+          Rest extends readonly [OlderVersion<infer Next, unknown>, ...unknown[]]
+            ? Next
+            : Current
+        >
+      >,
+      ...ConversionChain<Rest, Current>,
+    ]
+  : readonly EventVersion[];
+
 /**
  * Declares an older version of an event, for `versionedEvent`. `upcast` converts a payload of this version to the next
  * version.
  */
-export function olderVersion<P extends TProperties>(
+export function olderVersion<P extends TProperties, const R>(
   payload: P,
-  upcast: (payload: FieldsOf<P>) => unknown,
-): EventVersion {
+  upcast: (payload: FieldsOf<P>) => R,
+): OlderVersion<FieldsOf<P>, R> {
   return {
     schema: Type.Object(payload),
     upcast: upcast as (payload: never) => unknown,
@@ -122,11 +148,14 @@ export function olderVersion<P extends TProperties>(
 
 /**
  * Declares an event with several versions. `olderVersions` lists v1, v2 and so on in order, and `payload` has the
- * fields of the current version.
+ * fields of the current version. The compiler checks that each converter returns the next version.
  * @example versionedEvent([olderVersion(V1, (p) => ({ ...p, dueAt: null }))], V2)
  */
-export function versionedEvent<P extends TProperties>(
-  olderVersions: readonly EventVersion[],
+export function versionedEvent<
+  P extends TProperties,
+  const V extends readonly EventVersion[] = readonly EventVersion[],
+>(
+  olderVersions: V & NoInfer<ConversionChain<V, FieldsOf<P>>>,
   payload: P,
   options: EventOptions<FieldsOf<P>> = {},
 ): EventDef<FieldsOf<P>> {

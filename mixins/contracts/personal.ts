@@ -2,21 +2,8 @@
 
 import { getField } from "../util/values/get-field.ts";
 import { formatId } from "../util/values/ids.ts";
-import type { EventDef } from "./contract.ts";
-import type { Registry } from "./registry.ts";
-
-/**
- * Returns the id of the person whose data the payload contains. Returns undefined if the event declares no personal
- * data, or if the payload lacks the id.
- */
-export function findPersonId(
-  definition: EventDef | undefined,
-  payload: unknown,
-): string | undefined {
-  const idField = definition?.personal?.of;
-  const value = idField === undefined ? undefined : getField(payload, idField);
-  return formatId(value);
-}
+import type { EventDef, Version } from "./contract.ts";
+import type { KnownEvent, Registry } from "./registry.ts";
 
 /** Returns the ids of all people whose deletion erases the payload's personal fields. */
 export function findPersonIds(
@@ -32,6 +19,71 @@ export const blankPayload = (definition: EventDef, payload: object): object => (
   ...payload,
   ...definition.personal?.blank,
 });
+
+/** A payload as it was stored, possibly by an earlier or a later release of the application. */
+export interface StoredPayload {
+  version: unknown;
+  payload: object;
+}
+
+const isIdField = (field: string): boolean => /(^id|Id|ID|_id)$/.test(field);
+
+/** Whether the current version of the event has this field. */
+const isCurrentField = ({ versions, current }: EventDef, field: string): boolean =>
+  Object.hasOwn(getField(versions[current]?.schema, "properties") ?? {}, field);
+
+const pickFields = (payload: object, keeps: (field: string) => boolean): object =>
+  Object.fromEntries(Object.entries(payload).filter(([field]) => keeps(field)));
+
+/** Returns the payload in the current version, or undefined if it can't be converted. */
+function convert(
+  event: KnownEvent,
+  { version, payload }: StoredPayload,
+): object | undefined {
+  if (version === event.def.current) return payload;
+  const result = event.read(version as Version, payload);
+  return result.ok ? Object(result.payload) : undefined;
+}
+
+/**
+ * Like `findPersonIds`, for a payload of any version. If it can't be converted, every id in it may be the person's,
+ * because the field may have been renamed.
+ */
+export function findStoredPersonIds(
+  event: KnownEvent | undefined,
+  stored: StoredPayload,
+): string[] {
+  if (!event?.def.personal) return [];
+  const payload = convert(event, stored);
+  if (payload) return findPersonIds(event.def, payload);
+  const ids = Object.values(pickFields(stored.payload, isIdField)).flatMap(
+    (id) => formatId(id) ?? [],
+  );
+  return [...new Set([...findPersonIds(event.def, stored.payload), ...ids])];
+}
+
+/**
+ * Like `blankPayload`, for a payload of any version. `personal` names the fields of the current version, so the payload
+ * is converted to that version first. If that fails, it keeps only its ids and the fields that the current version has.
+ */
+export function blankStoredPayload(
+  event: KnownEvent,
+  stored: StoredPayload,
+): StoredPayload {
+  const { def } = event;
+  if (!def.personal || stored.version === def.current)
+    return { ...stored, payload: blankPayload(def, stored.payload) };
+  const converted = convert(event, stored);
+  // A converter may copy the old field together with the rest, so only the current version's fields are kept.
+  const payload = pickFields(
+    converted ?? stored.payload,
+    (field) => isCurrentField(def, field) || (!converted && isIdField(field)),
+  );
+  return {
+    version: converted ? def.current : stored.version,
+    payload: blankPayload(def, payload),
+  };
+}
 
 /** Returns the event types whose contracts declare personal data. */
 export const listPersonalEventTypes = (registry: Registry): string[] =>
@@ -57,13 +109,16 @@ export function findErasedPersonId(
 export function blankBody(body: string, registry: Registry): string {
   try {
     // `trimStart` also removes a byte order mark, which `JSON.parse` would reject.
-    const { payload, ...envelopeFields } = JSON.parse(body.trimStart()) as {
+    const envelope = JSON.parse(body.trimStart()) as StoredPayload & {
       eventType: string;
-      payload: object;
     };
-    const definition = registry.event(envelopeFields.eventType)?.def;
-    return definition?.personal && typeof payload === "object" && payload !== null
-      ? JSON.stringify({ ...envelopeFields, payload: blankPayload(definition, payload) })
+    const { eventType, version, payload } = envelope;
+    const event = registry.event(eventType);
+    return event?.def.personal && typeof payload === "object" && payload !== null
+      ? JSON.stringify({
+          ...envelope,
+          ...blankStoredPayload(event, { version, payload }),
+        })
       : body;
   } catch {
     return "";
@@ -71,13 +126,15 @@ export function blankBody(body: string, registry: Registry): string {
 }
 
 /**
- * Returns whether a JSON pointer into an event's body refers to personal data, such as `/payload/email`, or to the
- * whole payload or body.
+ * Returns whether a JSON pointer into an event's body may refer to personal data, such as `/payload/email`. That
+ * includes the whole payload or body, and a field that the current version lacks, which may be a renamed personal field.
  */
-export const isPersonalPath = (path: string, definition: EventDef | undefined): boolean =>
-  path === "" ||
-  path === "/payload" ||
-  Object.keys(definition?.personal?.blank ?? {}).some((field) => {
-    const pointer = `/payload/${field}`;
-    return path === pointer || path.startsWith(`${pointer}/`);
-  });
+export function isPersonalPath(path: string, definition: EventDef): boolean {
+  const [, part, field] = path.split("/");
+  if (part !== "payload") return path === "";
+  return (
+    field === undefined ||
+    Object.hasOwn(definition.personal?.blank ?? {}, field) ||
+    !isCurrentField(definition, field)
+  );
+}

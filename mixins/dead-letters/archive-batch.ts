@@ -6,7 +6,7 @@ import type { ConsumeMessage } from "amqplib";
 import type { ClientSession, Db } from "mongodb";
 import { readEventMeta } from "../amqp/message.ts";
 import type { Backbone } from "../backbone.ts";
-import { blankBody, findPersonIds } from "../contracts/personal.ts";
+import { blankBody, findStoredPersonIds } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
@@ -222,10 +222,13 @@ async function redactIfErased(
   registry: Registry,
   now: Date,
 ): Promise<IncomingDeadLetter> {
-  const { def } = registry.event(incomingDeadLetter.eventType) ?? {};
-  const { payload } = parseEnvelopeFields(incomingDeadLetter.content);
+  const event = registry.event(incomingDeadLetter.eventType);
+  const { version, payload } = parseEnvelopeFields(incomingDeadLetter.content);
   let isErased = false;
-  for (const personId of findPersonIds(def, payload))
+  for (const personId of findStoredPersonIds(event, {
+    version,
+    payload: Object(payload),
+  }))
     isErased ||= await checkErasedInTransaction(db, session, personId, now);
   if (!isErased) return incomingDeadLetter;
   return {

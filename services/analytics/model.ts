@@ -1,7 +1,13 @@
 /** Builds the documents of the event log and of the daily event counts. */
 import type { IncomingEvent } from "#backbone";
 import { canonicalIds, isId } from "#backbone/basics";
-import { blankPayload, findPersonIds, type Registry } from "#backbone/contracts";
+import {
+  blankPayload,
+  blankStoredPayload,
+  findPersonIds,
+  type Registry,
+  type Version,
+} from "#backbone/contracts";
 import type { EventDef } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 import type { CountDoc } from "./repository.ts";
@@ -16,15 +22,25 @@ export type AnyEvent = Pick<
 };
 
 /**
- * Returns the payload's JSON without personal data. Only the fields that the event's contract declares as personal are
- * blanked, so the payload stays valid. The payload of an unknown event type is emptied completely.
+ * Returns the payload's JSON without personal data, with its version. Only the fields that the event's contract declares
+ * as personal are blanked, so the payload stays valid. The payload of an unknown event type is emptied completely.
  */
 export function erasePayload(
-  { eventType, payload }: Pick<EventDoc, "eventType" | "payload">,
+  {
+    eventType,
+    payload,
+    payloadVersion,
+  }: Pick<EventDoc, "eventType" | "payload" | "payloadVersion">,
   registry: Registry,
-): string {
-  const { def } = registry.event(eventType) ?? {};
-  return def ? JSON.stringify(blankPayload(def, JSON.parse(payload))) : "{}";
+): Pick<EventDoc, "payload" | "payloadVersion"> {
+  const event = registry.event(eventType);
+  if (!event) return { payload: "{}" };
+  const version = payloadVersion ?? event.def.current;
+  const blanked = blankStoredPayload(event, { version, payload: JSON.parse(payload) });
+  return {
+    payload: JSON.stringify(blanked.payload),
+    payloadVersion: blanked.version as Version,
+  };
 }
 
 /** Blanks the personal fields of a confidential event, such as the text of a private message. */

@@ -4,7 +4,7 @@
  */
 
 import type { Tx } from "#backbone";
-import { blankPayload, type Registry } from "#backbone/contracts";
+import { blankStoredPayload, type Registry } from "#backbone/contracts";
 import { deliveries, disableEndpoints, endpoints, keys } from "./repository.ts";
 
 export async function forgetPerson(
@@ -21,8 +21,11 @@ export async function forgetPerson(
   for (const { _id, eventType, payload } of await deliveryLog
     .find({ person: userId })
     .toArray()) {
-    const def = registry.event(eventType)?.def;
-    const erasedPayload = def ? blankPayload(def, payload) : {};
+    const event = registry.event(eventType);
+    // A delivery does not record its payload's version, so only the fields of the current version are kept.
+    const erasedPayload = event
+      ? blankStoredPayload(event, { version: undefined, payload }).payload
+      : {};
     await deliveryLog.updateOne(
       { _id },
       { $set: { payload: erasedPayload }, $unset: { person: 1 } },

@@ -41,7 +41,7 @@ export const onAny: BatchHandler<EventName, "analytics"> = {
     ]);
     for (const doc of docs)
       if ([doc.personId ?? []].flat().some((id) => erasedUserIds.has(id)))
-        doc.payload = erasePayload(doc, registry);
+        Object.assign(doc, erasePayload(doc, registry));
     // The inbox, which records handled events to filter out duplicates, forgets an event after a while. An event that
     // is replayed later reaches this handler again. It is already in the log, so it is not inserted or counted a second
     // time.
@@ -75,7 +75,7 @@ async function erasePersonalData(
       docs.map((doc) => ({
         updateOne: {
           filter: { _id: doc._id },
-          update: { $set: { payload: erasePayload(doc, registry) } },
+          update: { $set: erasePayload(doc, registry) },
         },
       })),
     );

@@ -25,9 +25,7 @@ export const upgradeAuthors: Migration = async (db, logger) => {
     );
     const $set = {
       personId: toPersonField(ids),
-      ...(ids.some((id) => deletedIds.has(id)) && {
-        payload: erasePayload(doc, registry),
-      }),
+      ...(ids.some((id) => deletedIds.has(id)) && erasePayload(doc, registry)),
     };
     return { updateOne: { filter: { _id: doc._id }, update: { $set } } };
   };
