@@ -20,6 +20,7 @@ import { createTools, getBackbone } from "./service/backbone-of-service.ts";
 import { buildHandlers } from "./service/consumes.ts";
 import { jobActions, keepApplicationActions } from "./service/job-actions.ts";
 import { startStep } from "./service/start-step.ts";
+import { stopBeforeService } from "./service/stop-work.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
 import { asMixin } from "./util/process/moleculer.ts";
 import { getField } from "./util/values/get-field.ts";
@@ -73,13 +74,14 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
         logger: this.logger,
         isCompensated: hasDeadLetterHook,
       });
+      stopBeforeService(this, this.consumer);
+      stopBeforeService(this, this.archiver);
       if (!Object.values(handlers).some((handler) => "onDeadLetter" in handler)) return;
       const db = backbone.database(service);
       const jobKind = createCompensationJob({ backbone, db, service }, handlers);
-      compensationRunners.set(
-        this,
-        new JobRunner({ service, backbone, tools }).add(jobKind),
-      );
+      const runner = new JobRunner({ service, backbone, tools }).add(jobKind);
+      compensationRunners.set(this, runner);
+      stopBeforeService(this, runner);
       backbone.startChecks.push(() => checkJobsCollection(db));
     },
     async started(this: ConsumingService) {
@@ -90,13 +92,8 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       await startStep(this.broker, () => recordPauseEffect(this));
       if (this.broker.started) await startConsuming(this);
     },
-    async stopped(this: ConsumingService) {
+    stopped(this: ConsumingService) {
       getBackbone(this).declarations.leave(normalizeServiceName(this));
-      await Promise.all([
-        this.consumer.stop(),
-        this.archiver.stop(),
-        compensationRunners.get(this)?.stop(),
-      ]);
     },
   });
 }

@@ -13,6 +13,7 @@ import {
 import type { Db } from "mongodb";
 import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
 import { readResponse } from "./idempotency/answer.ts";
+import { readCallerFields, recordMetaChanges } from "./idempotency/caller-meta.ts";
 import { type Command, commandKey, runOnce } from "./idempotency/command.ts";
 import {
   ActionIncompleteError,
@@ -43,6 +44,9 @@ export interface IdempotencyMeta extends KeyedMeta {
   /** Set to true by the library if the response is the stored response of an earlier call. */
   idempotencyReplayed?: boolean;
 }
+
+const OTHER_CALLER_MESSAGE =
+  "The first call with this idempotency key was executed, and it had other parameters or other fields in ctx.meta. Use a new key for a new command. To give each user their own keys, whatever else ctx.meta contains, set the option actorOf of backbone().";
 
 type Handler = (ctx: Context) => Promise<unknown>;
 
@@ -88,7 +92,13 @@ export function withIdempotency(
   next: Handler,
   { name = "", service }: ActionSchema & { service: Service },
 ): Handler {
-  if (getField(service.schema, "idempotent") !== true) return next;
+  // The actions that a keyed action of an unknown caller calls record their changes too, because these may differ in
+  // each run.
+  const runWithoutKey: Handler = (ctx) =>
+    (ctx.meta as IdempotencyMeta).$idempotencyOf?.isAnonymous
+      ? recordMetaChanges(ctx, () => next(ctx))
+      : next(ctx);
+  if (getField(service.schema, "idempotent") !== true) return runWithoutKey;
   return async (ctx) => {
     const meta: IdempotencyMeta = ctx.meta;
     const { idempotencyKey: key, $idempotencyOf: keyOwner } = meta;
@@ -97,7 +107,7 @@ export function withIdempotency(
       key === null ||
       (keyOwner?.key === key && keyOwner.action !== name)
     )
-      return next(ctx);
+      return runWithoutKey(ctx);
     if (typeof key !== "string" || key === "" || key.length > 255)
       throw new Errors.MoleculerClientError(
         "meta.idempotencyKey must be a text of 1 to 255 characters.",
@@ -107,11 +117,16 @@ export function withIdempotency(
     // The call gets its own copy of `meta`, because simultaneous calls of `broker.call` may share one object. Otherwise
     // a call could see another call's `$idempotencyOf`, and conclude that it has only inherited the key.
     const originalMeta: Record<string, unknown> = { ...meta };
-    ctx.meta = { ...originalMeta, $idempotencyOf: { action: name, key } };
+    const isAnonymous = getBackbone(service).settings.isAnonymous(ctx);
+    ctx.meta = {
+      ...originalMeta,
+      $idempotencyOf: { action: name, key, ...(isAnonymous && { isAnonymous }) },
+    };
+    const run = (): Promise<unknown> => runWithKey(service, ctx, name, key, next);
     try {
-      return await runWithKey(service, ctx, name, key, next);
+      return await (isAnonymous ? recordMetaChanges(ctx, run) : run());
     } catch (error) {
-      throw toMoleculerError(error);
+      throw toMoleculerError(error, isAnonymous);
     } finally {
       const changes = Object.entries(ctx.meta).filter(
         ([field, value]) =>
@@ -141,11 +156,17 @@ async function runWithKey(
     actorId.startsWith(FINGERPRINT_PREFIX) ||
     getBackbone(service).settings.actorOf(ctx) === undefined;
   const userFingerprint = lacksUserId && fingerprintUser(ctx);
-  const command = commandKey(
-    userFingerprint
-      ? { ...request, actorId: SYSTEM_ACTOR, params: [params, userFingerprint] }
-      : request,
-  );
+  const isAnonymous = (ctx.meta as IdempotencyMeta).$idempotencyOf?.isAnonymous;
+  const callerFields = isAnonymous ? readCallerFields(ctx.meta) : {};
+  const caller = [
+    ...(userFingerprint ? [userFingerprint] : []),
+    ...(Object.keys(callerFields).length > 0 ? [callerFields] : []),
+  ];
+  const command = commandKey({
+    ...request,
+    ...(userFingerprint && { actorId: SYSTEM_ACTOR }),
+    ...(caller.length > 0 && { params: [params, ...caller] }),
+  });
   const usedByOldRelease =
     actorId !== SYSTEM_ACTOR && wasUsedByOldRelease(store.db, request);
   const digest = StreamDigest.watch(ctx);
@@ -204,7 +225,13 @@ function wasUsedByOldRelease(db: Db, request: Command): Promise<boolean> {
  * Converts an idempotency error to a Moleculer error. Moleculer's gateway reads the HTTP status from `code`, and its
  * retry policy reads `retryable`.
  */
-function toMoleculerError(error: unknown): unknown {
+function toMoleculerError(error: unknown, isAnonymous: boolean): unknown {
+  if (error instanceof KeyReusedError && isAnonymous)
+    return new Errors.MoleculerClientError(
+      OTHER_CALLER_MESSAGE,
+      error.status,
+      error.code,
+    );
   if (error instanceof KeyInUseError)
     return new Errors.MoleculerRetryableError(error.message, error.status, error.code);
   if (

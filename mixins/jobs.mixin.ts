@@ -14,6 +14,8 @@ import { jobActions, keepApplicationActions } from "./service/job-actions.ts";
 import { sampleSchedules } from "./service/metrics.ts";
 import { createPendingCheck } from "./service/pending-events.ts";
 import { startStep } from "./service/start-step.ts";
+import { stopBeforeService } from "./service/stop-work.ts";
+import { rejectUnknownOptions } from "./util/errors/unknown-options.ts";
 import { asMixin } from "./util/process/moleculer.ts";
 
 interface ServiceWithJobs extends Service {
@@ -35,11 +37,10 @@ export interface JobsOptions<K = AnyJobKind<never>> {
  * Lets a service run the background jobs that its transactions create with `tx.schedule`. This mixin includes
  * `outboxMixin()`.
  */
-export const jobsMixin = ({
-  kinds,
-  pools,
-}: JobsOptions<InlineJobKind>): Partial<ServiceSchema> =>
-  asMixin({
+export function jobsMixin(options: JobsOptions<InlineJobKind>): Partial<ServiceSchema> {
+  rejectUnknownOptions("jobsMixin()", options, ["kinds", "pools"]);
+  const { kinds, pools } = options;
+  return asMixin({
     mixins: [outboxMixin()],
     actions: jobActions,
     merged: keepApplicationActions,
@@ -63,6 +64,7 @@ export const jobsMixin = ({
             normalizeServiceName(this),
           ),
         });
+      stopBeforeService(this, this.jobs);
       for (const pool of pools?.(tools.deps) ?? []) this.jobs.addPool(pool);
       for (const kind of kinds) this.jobs.add(validateAndComplete(kind));
     },
@@ -83,9 +85,9 @@ export const jobsMixin = ({
         );
       if (this.broker.started) await this.jobs.start();
     },
-    async stopped(this: ServiceWithJobs) {
+    stopped(this: ServiceWithJobs) {
       this.stopScheduleMetrics?.();
       this.stopScheduleMetrics = undefined;
-      await this.jobs.stop();
     },
   });
+}

@@ -2,9 +2,9 @@
 import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { parseEnv } from "node:util";
+import { computeEditDistance } from "#backbone/basics";
 import { SettingsError, type Source } from "#shared/settings/env";
 import { toFileSettingName } from "#shared/settings/setting-files";
-import { computeEditDistance } from "#shared/text/typos";
 
 /**
  * Matches an unquoted value with a # directly after another character, such as `KEY=abc#def`. Node's parser would

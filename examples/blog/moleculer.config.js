@@ -5,7 +5,6 @@ const mongoose = require("mongoose");
 module.exports = {
   middlewares: [
     backbone({
-      defaults: "1.8",
       mongoUrl: process.env.MONGO_URL,
       amqpUrl: process.env.AMQP_URL,
       database: () => "blog",

@@ -3,7 +3,6 @@ const { backbone } = require("@residents/backbone");
 module.exports = {
   middlewares: [
     backbone({
-      defaults: "1.8",
       mongoUrl: process.env.MONGO_URL,
       amqpUrl: process.env.AMQP_URL,
       managementUrl: process.env.MANAGEMENT_URL,

@@ -14,7 +14,6 @@ export const broker = new ServiceBroker({
   logLevel: LOG_LEVEL,
   middlewares: [
     backbone({
-      defaults: "1.8",
       mongoUrl: MONGO_URL,
       amqpUrl: AMQP_URL,
       database: (service) => `${DB_PREFIX}_${service}`,

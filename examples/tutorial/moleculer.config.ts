@@ -7,7 +7,6 @@ const config: BrokerOptions = {
   logLevel: "warn",
   middlewares: [
     backbone({
-      defaults: "1.8",
       mongoUrl: process.env.MONGO_URL,
       amqpUrl: process.env.AMQP_URL,
       contracts: [orders],

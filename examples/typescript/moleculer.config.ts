@@ -5,7 +5,6 @@ import type { BrokerOptions } from "moleculer";
 const config: BrokerOptions = {
   middlewares: [
     backbone({
-      defaults: "1.8",
       mongoUrl: process.env.MONGO_URL,
       amqpUrl: process.env.AMQP_URL,
     }),

@@ -64,7 +64,7 @@ export async function checkHealth(
   };
   const pauseProblems = activePauses.map((pause) => toProblem(backbone, pause));
   // Drop the relay's stored problems about a queue or job type that an operator has paused, because no progress is
-  // expected there. The relay may have found them before the pause, or may run an earlier release that ignores pauses.
+  // expected there. The relay may have found them before the pause.
   const relayProblems = (lease?.problems ?? []).filter(
     ({ subject }) => !pauseProblems.some((problem) => problem.subject === subject),
   );

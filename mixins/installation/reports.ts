@@ -32,12 +32,10 @@ export interface NodeReport {
   at: Date;
   runsUntil: Date;
   workers: WorkerReport[];
-  /** The rates at which the node's services process events. Nodes before release 1.4.0 omit this field. */
+  /** The rates at which the node's services process events. */
   traffic?: Rate[];
   lacksRabbitmq: boolean;
-  /**
-   * Says that the node obeys an operator's pause of a consumer or job type. Nodes before release 1.4.0 omit this field.
-   */
+  /** Always true. Nodes of release 1.9.0 take a node without it for one that ignores pauses. */
   canPause?: true;
   /** Whether `runsUntil` lies in the future. It is not stored, but computed by the query. */
   isRunning?: boolean;
@@ -83,7 +81,7 @@ export class NodeReports {
   }
 
   /**
-   * Loads the status reports of all running nodes. Nodes before release 1.3.0 write no reports.
+   * Loads the status reports of all running nodes.
    * @param extraIds the ids of reports to include even if their nodes have stopped
    */
   read(extraIds: readonly string[] = []): Promise<NodeReport[]> {

@@ -7,25 +7,18 @@ export {
   type CommandDef,
   createReplCommand,
   integerOption,
-  numberOption,
   type Output,
   omitUndefined,
   operatorId,
   type ReplCommand,
-  readPagingOptions,
   selectVerb,
   stringOption,
-  toKebabCase,
   toOutput,
   UsageError,
 } from "../operations/repl/command.ts";
-export { type ReplOptions, replCommands } from "../operations/repl/commands.ts";
+export { replCommands } from "../operations/repl/commands.ts";
 export { complete } from "../operations/repl/complete.ts";
-export {
-  type BulkCommands,
-  createDlqCommand,
-  type Many,
-} from "../operations/repl/dlq.ts";
+export { createDlqCommand } from "../operations/repl/dlq.ts";
 export { eventTypes, retire } from "../operations/repl/installation.ts";
 export { jobs } from "../operations/repl/jobs.ts";
 export { outbox } from "../operations/repl/outbox.ts";
@@ -36,7 +29,6 @@ export {
   type Column,
   formatAge,
   formatFields,
-  formatNextPageHint,
   formatTable,
   formatTime,
   formatUnavailable,

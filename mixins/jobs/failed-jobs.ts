@@ -8,7 +8,7 @@ import type { EventMeta } from "../amqp/envelope.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
 import { findErasedIds } from "../outbox/erased-people.ts";
 import { toStoredKind } from "../outbox/job-namespaces.ts";
-import { JOBS, type JobDoc } from "../outbox/job-row.ts";
+import { JOBS, type JobDoc, locateJob } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { type ErrorReport, toErrorReport } from "../util/errors/report.ts";
@@ -197,7 +197,6 @@ async function scheduleAgain(tx: Tx, doc: FailedJobDoc): Promise<void> {
     throw new FailedJobStateError(
       "The job's data were erased with a person's, so it can only be discarded.",
     );
-  const _id = `${toStoredKind(tx.db, kind)}/${key}`;
   const job = { kind, key, data: data as object, cause, ...(lane && { lane }) };
   if (key.startsWith(REPEAT_KEY)) {
     if (await requestRun(tx, job)) return;
@@ -205,7 +204,7 @@ async function scheduleAgain(tx: Tx, doc: FailedJobDoc): Promise<void> {
       "A later job of its schedule has not ended. Discard this one, or retry it when that has ended.",
     );
   }
-  if (await libraryCollection<JobDoc>(tx, JOBS).findOne({ _id }))
+  if (await libraryCollection<JobDoc>(tx, JOBS).findOne(locateJob(tx.db, job).filter))
     throw new FailedJobStateError(
       "A new job has the same key. Discard this one, or retry it when that has ended.",
     );

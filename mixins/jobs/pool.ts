@@ -24,7 +24,7 @@ export interface PoolOptions {
    * provider's limit.
    */
   perSecond?: number | undefined;
-  /** @deprecated Use `perSecond`. */
+  /** The rate limit that `perSecond` stands for. The library creates it. */
   gate?: RateLimiter;
 }
 

@@ -4,10 +4,12 @@
  */
 import type { Db } from "mongodb";
 import { DEFAULT_LANE } from "../outbox/job-row.ts";
+import { rejectUnknownOptions } from "../util/errors/unknown-options.ts";
 import type { AnyJobKind } from "./job.ts";
 import { checkPerSecond } from "./kinds.ts";
 import { JobPool, type PoolOperations, type PoolOptions } from "./pool.ts";
 import { RATE_LIMITS, RateGate, type RateLimiter } from "./rate-gate.ts";
+import { type Throttle, Throttles } from "./throttles.ts";
 
 interface PoolsOptions {
   service: string;
@@ -28,9 +30,14 @@ export class JobPools {
   readonly #byKind = new Map<string, JobPool>();
   readonly #defaultPool: JobPool;
   readonly #defaultWeights: Record<string, number> = Object.create(null);
+  readonly #throttles: Throttles;
+  /** The throttles of the lanes and of the job types that have no rate limit. */
+  readonly #laneThrottles = new Map<string, Throttle>();
+  readonly #kindThrottles = new Map<string, Throttle>();
 
   constructor(options: PoolsOptions) {
     this.#options = options;
+    this.#throttles = new Throttles(options.db);
     this.#defaultPool = new JobPool(
       { concurrency: Infinity, lanes: this.#defaultWeights },
       options.workByKind,
@@ -50,39 +57,59 @@ export class JobPools {
   }
 
   get throttled(): JobPools["limited"] {
-    const listPaused = (pools: Map<string, JobPool>): string[] =>
-      [...pools].flatMap(([name, { gate: rateLimiter }]) =>
-        rateLimiter?.wasPaused ? name : [],
-      );
-    return { kinds: listPaused(this.#byKind), lanes: listPaused(this.#byLane) };
+    const listPaused = (
+      pools: Map<string, JobPool>,
+      throttles: Map<string, Throttle>,
+    ): string[] => [
+      ...[...pools].flatMap(([name, { gate }]) => (gate?.wasPaused ? name : [])),
+      ...[...throttles].flatMap(([name, { isActive }]) => (isActive() ? name : [])),
+    ];
+    return {
+      kinds: listPaused(this.#byKind, this.#kindThrottles),
+      lanes: listPaused(this.#byLane, this.#laneThrottles),
+    };
   }
 
   addPool(options: PoolOptions): void {
+    const { service, work } = this.#options;
+    rejectUnknownOptions(`A pool of ${service}`, options, [
+      "concurrency",
+      "lanes",
+      "perSecond",
+      "gate",
+    ]);
     const lanes = Object.keys(options.lanes);
-    const rateLimiter = this.#createRateLimiter(
-      `pool ${lanes.toSorted()[0]}`,
-      options.perSecond,
-    );
+    const name = `pool ${lanes.toSorted()[0]}`;
+    const rateLimiter = this.#createRateLimiter(name, options.perSecond);
     const pool = new JobPool(
       { ...options, ...(rateLimiter && { gate: rateLimiter }) },
-      this.#options.work,
+      work,
     );
     for (const lane of lanes) this.#byLane.set(lane, pool);
     if (rateLimiter) this.limited.lanes.push(...lanes);
+    if (pool.gate) return;
+    const throttle = this.#throttles.add(`${service}/${name}`);
+    for (const lane of lanes) this.#laneThrottles.set(lane, throttle);
   }
 
   addKind({ kind, perSecond }: Pick<AnyJobKind<never>, "kind" | "perSecond">): void {
-    const rateLimiter = this.#createRateLimiter(`kind ${kind}`, perSecond);
-    if (!rateLimiter) this.#defaultWeights[kind] = 1;
-    else {
-      const poolOptions = {
-        concurrency: Infinity,
-        lanes: { [kind]: 1 },
-        gate: rateLimiter,
-      };
-      this.#byKind.set(kind, new JobPool(poolOptions, this.#options.workByKind));
+    const { service, workByKind } = this.#options;
+    const gate = this.#createRateLimiter(`kind ${kind}`, perSecond);
+    if (gate) {
+      const poolOptions = { concurrency: Infinity, lanes: { [kind]: 1 }, gate };
+      this.#byKind.set(kind, new JobPool(poolOptions, workByKind));
       this.limited.kinds.push(kind);
+    } else {
+      this.#defaultWeights[kind] = 1;
+      this.#kindThrottles.set(kind, this.#throttles.add(`${service}/kind ${kind}`));
     }
+  }
+
+  /** Returns the throttle for the jobs of this lane and type, or undefined if their pool has a rate limit. */
+  findThrottle(lane: string, kind = ""): Throttle | undefined {
+    return this.#byLane.has(lane)
+      ? this.#laneThrottles.get(lane)
+      : this.#kindThrottles.get(kind);
   }
 
   /** Returns the pool that runs a job of this lane and type, or undefined if no pool on this node has the lane. */

@@ -138,3 +138,18 @@ export class RateGate implements RateLimiter {
     return doc;
   }
 }
+
+/** Returns those of the named rate limits that are paused, each with the milliseconds until its pause ends. */
+export const readPauses = (
+  db: Db,
+  names: readonly string[],
+): Promise<{ _id: string; leftMs: number }[]> =>
+  libraryCollection<RateLimitDoc>(db, RATE_LIMITS)
+    .find<{ _id: string; leftMs: number }>(
+      { _id: { $in: names }, $expr: { $gt: [PAUSED_UNTIL, "$$NOW"] } },
+      {
+        projection: { leftMs: { $subtract: ["$pausedUntil", "$$NOW"] } },
+        readConcern: "local",
+      },
+    )
+    .toArray();

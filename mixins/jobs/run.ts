@@ -14,7 +14,6 @@ import { JobTimeoutError } from "../util/errors/errors.ts";
 import { getErrorCode, isTransient } from "../util/errors/failure.ts";
 import { rethrowFromApplication } from "../util/errors/origin.ts";
 import { describeError, RecordedError, toErrorReport } from "../util/errors/report.ts";
-import { warnOnce } from "../util/process/warnings.ts";
 import { later } from "../util/time/clock.ts";
 import { withTimeout } from "../util/time/in-time.ts";
 import { Checkpoint } from "../util/values/checkpoint.ts";
@@ -114,13 +113,15 @@ async function deleteClaimed<O extends string>(
 const createResultTimeoutError = (): Error =>
   new JobTimeoutError(`The job's transaction took more than ${RESULT_TIMEOUT_MS} ms.`);
 
+type Pausable = Pick<RateLimiter, "pause" | "isPaused">;
+
 export class JobRun<O extends string> {
   readonly #options: RunOptions<O>;
   readonly #kind: AnyJobKind<O>;
   /** The job as it was claimed. The application's functions get copies, so that they can't change it. */
   readonly #job: JobDoc;
   readonly #tools: JobTools<O>;
-  readonly #rateLimiter: RateLimiter | undefined;
+  readonly #rateLimiter: Pausable | undefined;
   readonly #stop = new AbortController();
   /** Whether the job has succeeded or failed permanently, so that it will not run again. */
   hasEnded = false;
@@ -133,7 +134,7 @@ export class JobRun<O extends string> {
     options: RunOptions<O>,
     kind: AnyJobKind<O>,
     storedJob: JobDoc,
-    rateLimiter?: RateLimiter,
+    rateLimiter?: Pausable,
   ) {
     const { backbone, service, tools } = options;
     this.#options = options;
@@ -145,13 +146,7 @@ export class JobRun<O extends string> {
     this.#tools = {
       ...tools,
       call: continueRequest(tools.call, storedJob.cause, backbone.settings.metaKeys),
-      throttle: async (ms) =>
-        rateLimiter?.pause
-          ? rateLimiter.pause(ms)
-          : warnOnce(
-              "BACKBONE_NO_LIMIT",
-              `A job ${kind.kind} calls throttle, which has no effect; remedy: give its kind perSecond.`,
-            ),
+      throttle: async (ms) => rateLimiter?.pause?.(ms),
       // The events that a job publishes have the service as their actor, not the user who caused the job.
       store: backbone.store(service, {
         ...storedJob.cause,

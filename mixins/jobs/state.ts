@@ -20,7 +20,7 @@ export interface JobsOfKind {
    */
   failing: number;
   /** The number of jobs that have failed permanently, and wait for an operator. */
-  failed?: number;
+  failed: number;
   /** The earliest due time of the jobs that are not running. */
   nextAt: Date | null;
   lastError: JobDoc["lastError"];

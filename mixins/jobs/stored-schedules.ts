@@ -82,10 +82,7 @@ function decideState(
   runners: readonly RunnerReport[],
 ): StoredSchedule["state"] {
   const kindRunners = runners.filter(({ kinds }) => kinds.includes(doc._id));
-  // Nodes of release 1.4.0 don't report their schedules, and are recognised by the field `ended` in their reports. Such
-  // a node is assumed to have this schedule.
-  if (kindRunners.some((runner) => runner.schedules?.includes(doc._id) ?? runner.ended))
-    return "active";
+  if (kindRunners.some((runner) => runner.schedules.includes(doc._id))) return "active";
   return wasOmittedByRelease(doc) || (doc.omittedAt && kindRunners.length > 0)
     ? "removed"
     : "orphaned";

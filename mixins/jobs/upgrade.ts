@@ -19,7 +19,7 @@ const LIBRARY_DOCS_FILTER = {
 
 /**
  * Moves the failed jobs of release 1.2.0 into the current collection, and leaves all other documents alone. The old
- * collection stays, because a node of 1.2.0 may still write to it. So does the index by which this function recognises
+ * collection stays, because it may be the application's too. So does the index by which this function recognises
  * it. Several nodes can safely run this at the same time.
  */
 export async function moveFailedJobs(db: Db): Promise<void> {

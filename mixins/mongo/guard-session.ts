@@ -40,9 +40,8 @@ export function guardSession(
   };
   session.commitTransaction = async (options) => {
     if (attempt.state !== "committing") {
-      const { isShared, isRehearsal, mustRepeat, onlyDeliversError } = attempt;
-      if (isShared || isRehearsal || mustRepeat || onlyDeliversError)
-        throw attempt.abort(new RunRepeated());
+      const { isShared, isRehearsal, mustRepeat } = attempt;
+      if (isShared || isRehearsal || mustRepeat) throw attempt.abort(new RunRepeated());
       await attempt.sendAll();
     }
     await sessionPrototype.commitTransaction.call(session, options);

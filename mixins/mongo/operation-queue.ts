@@ -130,7 +130,7 @@ export class OperationQueue {
       isCausedByFunction(error) &&
       !(error instanceof DeferralFailed)
     )
-      this.fail(new DeferralFailed({ cause: error }), reachedCallback);
+      this.fail(new DeferralFailed(), reachedCallback);
     return this.fail(error, reachedCallback);
   }
 
@@ -143,10 +143,9 @@ export class OperationQueue {
     const firstError = this.failure.error;
     if (!isCausedByFunction(firstError)) return firstError;
     if (error instanceof BookkeepingError) return error;
-    if (!this.failure.wasTold) return firstError;
-    if (!(firstError instanceof DeferralFailed)) return error;
-    if (!(error instanceof DeferralFailed)) firstError.cause = error;
-    return firstError;
+    return this.failure.wasTold && !(firstError instanceof DeferralFailed)
+      ? error
+      : firstError;
   }
 
   throwFailure(): void {

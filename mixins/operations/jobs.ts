@@ -28,12 +28,9 @@ export class ClusterJobs {
       this.#services,
       async (service) =>
         (await this.#callService<JobsOfKind[]>(service, "jobsState", {})).map(
-          // `failed` defaults to 0, because nodes of earlier releases don't keep failed jobs, and so don't report their
-          // number.
-          ({ nextAt, lastError, failed = 0, ...counts }) => ({
+          ({ nextAt, lastError, ...counts }) => ({
             service,
             ...counts,
-            failed,
             nextAt: toIsoTime(nextAt),
             lastError: lastError && { ...lastError, at: toIsoTime(lastError.at) ?? "" },
           }),

@@ -120,7 +120,7 @@ export class ClusterOutboxes {
       [...this.#services],
       (service) => this.#callService<OutboxState>(service, "outboxState", {}),
     );
-    const groups = groupBy(responses, ({ database, service }) => database ?? service);
+    const groups = groupBy(responses, ({ database }) => database);
     return {
       outboxes: [...groups.values()] as [OutboxState, ...OutboxState[]][],
       unavailable,

@@ -93,8 +93,8 @@ export type FailedRow = Static<typeof FailedRowSchema>;
 /** The counts and times that describe a service's outbox. */
 export interface OutboxState {
   service: string;
-  /** The name of the service's database. Nodes of release 1.0.0 don't report it. */
-  database?: string;
+  /** The name of the service's database. */
+  database: string;
   /**
    * The number of rows that wait to be published, including rows for which no queue is bound. Failed rows are not
    * included.

@@ -19,9 +19,18 @@ interface KindDoc {
  * object, even in a shared database, so that object serves as the key.
  */
 const storedKinds = new WeakMap<Db, ReadonlyMap<string, string>>();
+/** For each service, the stored names in its database that contain a slash, also those of other services. */
+const kindsWithSlash = new WeakMap<Db, readonly string[]>();
 
 export const toStoredKind = (db: Db, kind: string): string =>
   storedKinds.get(db)?.get(kind) ?? kind;
+
+/** Whether a job's id also fits a longer job type, as `a/b/c` fits both `a` and `a/b`. */
+export const isAmbiguousId = (db: Db, storedKind: string, id: string): boolean =>
+  kindsWithSlash
+    .get(db)
+    ?.some((kind) => kind.length > storedKind.length && id.startsWith(`${kind}/`)) ??
+  false;
 
 /**
  * Prints a warning if no service has declared this job type. It does not throw, because a node that runs the type may
@@ -63,6 +72,12 @@ export async function registerKinds(
     );
     kindDocs = await readKinds(db);
   }
+  kindsWithSlash.set(
+    db,
+    kindDocs
+      .filter(({ _id }) => _id.includes("/"))
+      .flatMap((doc) => doc.services.map((owner) => buildStoredName(doc, owner))),
+  );
   storedKinds.set(
     db,
     new Map(kindDocs.map((doc) => [doc._id, buildStoredName(doc, service)])),

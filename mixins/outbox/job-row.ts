@@ -3,17 +3,17 @@
  * `mixins/jobs` claims and runs the stored jobs.
  */
 
-import type { Db, Document } from "mongodb";
+import type { Db, Document, Filter } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Doc, SessionCollection } from "../mongo/session-collection.ts";
-import { toStoredKind, warnOfUnknownKind } from "./job-namespaces.ts";
+import { isAmbiguousId, toStoredKind, warnOfUnknownKind } from "./job-namespaces.ts";
 
 export const JOBS = "jobs";
 export const DEFAULT_LANE = "default";
 
 export interface JobDoc<D extends object = object> extends Doc {
-  /** The id has the form `{kind}/{key}`, so only one job of a kind can have a given key at a time. */
+  /** The id has the form `{kind}/{key}`, so only one job of a kind can have a given key at a time. See `locateJob`. */
   _id: string;
   kind: string;
   /** The waiting line (lane) in which the job is queued. If it is absent, the job is in the default lane. */
@@ -124,13 +124,37 @@ export interface JobWriter {
   collection<T extends Document>(name: string): SessionCollection<T>;
 }
 
+/**
+ * Returns the id for a new job, and the filter that finds a stored job with this type and key. If `{kind}/{key}` also
+ * fits another type, a new job gets a backslash in place of the slash. A job that was stored before the other type was
+ * declared keeps its id.
+ */
+export function locateJob(
+  db: Db,
+  { kind: name, key }: JobKey,
+): { _id: string; filter: Filter<JobDoc> } {
+  const kind = toStoredKind(db, name);
+  const plainId = `${kind}/${key}`;
+  if (!isAmbiguousId(db, kind, plainId))
+    return {
+      _id: plainId,
+      filter: { _id: plainId, ...(kind.includes("/") && { kind }) },
+    };
+  const _id = `${kind}\\${key}`;
+  return { _id, filter: { _id: { $in: [plainId, _id] }, kind } };
+}
+
 function buildJobDoc(
   tx: JobWriter,
   { kind: name, key, data, lane, dueAt = tx.now, cause = tx.cause }: NewJob,
 ): JobDoc {
   warnOfUnknownKind(tx.db, name);
   const kind = toStoredKind(tx.db, name);
-  const identity = { _id: `${kind}/${key}`, kind, ...(lane !== undefined && { lane }) };
+  const identity = {
+    _id: locateJob(tx.db, { kind: name, key })._id,
+    kind,
+    ...(lane !== undefined && { lane }),
+  };
   const state = {
     attempts: 0,
     failures: 0,
@@ -153,9 +177,8 @@ export function insertJobs(tx: JobWriter, jobs: readonly NewJob[]): void {
   if (jobs.every(({ hasNewKey }) => hasNewKey))
     return later.insertMany(jobs.map((job) => buildJobDoc(tx, job)));
   for (const job of jobs) {
-    const { _id, ...fields } = buildJobDoc(tx, job);
-    const update = { $setOnInsert: fields, $inc: { asked: 1 } };
-    later.updateOne({ _id }, update, { upsert: true });
+    const update = { $setOnInsert: buildJobDoc(tx, job), $inc: { asked: 1 } };
+    later.updateOne(locateJob(tx.db, job).filter, update, { upsert: true });
   }
 }
 
@@ -170,14 +193,18 @@ export function replaceJob(tx: JobWriter, job: NewJob): void {
     replacedToken: { $ifNull: ["$token", "$replacedToken"] },
   };
   libraryCollection<JobDoc>(tx, JOBS).later.updateOne(
-    { _id },
-    [{ $replaceWith: { $mergeObjects: ["$$ROOT", { $literal: fields }, lease] } }],
+    locateJob(tx.db, job).filter,
+    [
+      {
+        $replaceWith: {
+          $mergeObjects: [{ $literal: { _id } }, "$$ROOT", { $literal: fields }, lease],
+        },
+      },
+    ],
     { upsert: true },
   );
 }
 
-export function deleteJob(tx: JobWriter, { kind, key }: JobKey): void {
-  libraryCollection<JobDoc>(tx, JOBS).later.deleteOne({
-    _id: `${toStoredKind(tx.db, kind)}/${key}`,
-  });
+export function deleteJob(tx: JobWriter, job: JobKey): void {
+  libraryCollection<JobDoc>(tx, JOBS).later.deleteOne(locateJob(tx.db, job).filter);
 }

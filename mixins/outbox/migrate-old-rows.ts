@@ -9,7 +9,7 @@ import { OUTBOX, type OutboxRow } from "./row.ts";
 
 const OLD_INDEX = "publishedAt_1";
 
-/** Migrates one outbox. It is idempotent, and safe while nodes of the earlier release are still running. */
+/** Migrates one outbox. It is idempotent. */
 export async function migrateOldRows(db: Db): Promise<void> {
   const outbox = libraryCollection<OutboxRow>(db, OUTBOX);
   if (!(await outbox.indexExists(OLD_INDEX))) return;

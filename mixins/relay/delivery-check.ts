@@ -36,7 +36,7 @@ import { type LeaderTaskContext, resendToQueue } from "./resend-to-queue.ts";
 
 /**
  * How long consumers get to finish their messages before an event can count as missing, in multiples of the setting
- * `leaseMs`. A fixed wait is needed because nodes before release 1.2.0 don't report their unfinished messages.
+ * `leaseMs`.
  */
 const MIN_WAIT_PERIODS = 8;
 /**

@@ -22,7 +22,7 @@ export async function listQueues(backbone: Backbone): Promise<{ items: QueueDept
 
 /**
  * Returns the names of the services that consume events, according to their subscriptions in MongoDB. A service has no
- * stored subscriptions if an operator has removed it, or if it runs release 1.0.0 of the library. Such a service counts
+ * stored subscriptions if an operator has removed it. Such a service counts
  * as a consumer if its dead letter queue exists.
  */
 async function findConsumers(backbone: Backbone): Promise<string[]> {

@@ -1,7 +1,6 @@
 /**
  * Resends events that a service has skipped for lack of a handler, once a running release of the service has that
- * handler. A node skips an event while the release with the handler is down. A node with release 1.0.0 of the library
- * skips every event that it can't handle.
+ * handler. A node skips an event while the release with the handler is down.
  *
  * An event stays marked as skipped in the service's inbox until it is handled. So if the copy reaches the wrong node,
  * the next run sends it again. Each run also checks for events that never reached the service.

@@ -4,6 +4,7 @@
  */
 import type { CallingOptions, Context } from "moleculer";
 import { enterCall, findRun, getScope } from "../mongo/scope.ts";
+import { watchMerge } from "../outbox/input-guard.ts";
 import { isServiceUnavailable } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 
@@ -31,7 +32,12 @@ export const guardCalls =
   (next: Call): Call =>
   (action, params, options) => {
     const call = (): CallPromise => {
+      const noteMerge = options?.parentCtx && watchMerge(options.parentCtx);
       const callPromise = next(action, params, options);
+      if (noteMerge) {
+        const note = (): void => noteMerge(callPromise.ctx?.meta);
+        callPromise.then(note, note);
+      }
       return Object.assign(callPromise.catch(markErrorOrigin), { ctx: callPromise.ctx });
     };
     const delayedCall: CallPromise | undefined = prepareCall(action)?.then(() => {

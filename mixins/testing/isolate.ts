@@ -28,6 +28,8 @@ import { type SettleOptions, waitForJobs } from "./settled.ts";
 
 export interface IsolateOptions
   extends Omit<BackboneOptions, "amqpUrl" | "database" | "relay"> {
+  /** Whether every transaction's function runs twice, to reveal code that is not safe to retry. Default: true. */
+  strict?: boolean | undefined;
   /** Options for the Moleculer broker that runs the service, such as a validator or middlewares. */
   broker?: BrokerOptions | undefined;
 }
@@ -79,10 +81,11 @@ export const isolate = (
 export async function isolateWithPrefix(
   prefix: string,
   schema: BackboneSchema | ServiceSchema,
-  { broker: brokerOptions, ...options }: IsolateOptions,
+  { broker: brokerOptions, strict = true, ...options }: IsolateOptions,
 ): Promise<Isolated> {
   const middleware = backbone({
     ...options,
+    strict,
     amqpUrl: false,
     database: (service) => `${prefix}_${service}`,
   });

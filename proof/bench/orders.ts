@@ -6,7 +6,6 @@ import {
   IN_BULK,
   IN_PLAIN_MODE,
   LIBRARY,
-  OTHER_LIBRARY,
   openShops,
   POLLING,
   POLLING_WITH_AWAIT,
@@ -16,7 +15,6 @@ import {
   WITH_DEFAULTS,
   WITH_KEYS,
   WITH_OPTIONS,
-  WITHOUT_RESTORE_INPUT,
 } from "./shop/shops.ts";
 
 const LOAD = { orders: 2_000, customers: 32 };
@@ -37,16 +35,31 @@ const createRateGoal = (
   atLeast,
 });
 
-const relativeToOtherLibrary =
-  (figure: string): Bench["goals"][number]["value"] =>
+/** Compares a variant of the library with the same variant of the commit that `--against` names. */
+const relativeToOtherCommit =
+  (variant: string, figure: string): Bench["goals"][number]["value"] =>
   (round) => {
     const otherVariant = Object.keys(round).find((name) =>
-      name.startsWith(OTHER_LIBRARY),
+      name.startsWith(`${variant} at `),
     );
     return (
-      getFigure(round, LIBRARY, figure) / getFigure(round, otherVariant ?? "", figure)
+      getFigure(round, variant, figure) / getFigure(round, otherVariant ?? "", figure)
     );
   };
+
+const createRegressionGoals = (variants: readonly string[]): Bench["goals"] =>
+  variants.flatMap((variant) => [
+    {
+      name: `The rate of ${variant}, relative to the other commit`,
+      value: relativeToOtherCommit(variant, "rate"),
+      atLeast: 0.95,
+    },
+    {
+      name: `The processor time of ${variant}, relative to the other commit`,
+      value: relativeToOtherCommit(variant, "node"),
+      atMost: 1.05,
+    },
+  ]);
 
 const UNITS = { rate: "orders/s", node: "ms an order" };
 const toFigures = ({ milliseconds, nodeMs }: ShopMeasurement): Figures => ({
@@ -70,19 +83,10 @@ export const orders: Bench = {
       POLLING_WITH_AWAIT,
       0.8,
     ),
-    {
-      name: "Its rate, relative to the other commit",
-      value: relativeToOtherLibrary("rate"),
-      atLeast: 0.95,
-    },
-    {
-      name: "Its processor time, relative to the other commit",
-      value: relativeToOtherLibrary("node"),
-      atMost: 1.05,
-    },
+    ...createRegressionGoals([LIBRARY, WITH_KEYS, WITH_AWAIT]),
   ],
   limit:
-    "With `later`, the library commits simultaneous orders together, whereas the hand-written shops need one transaction for each order. With awaited inserts, both send the same commands, and the library is slower because it does more for each order: it builds an envelope, keeps published events, and has seven indexes on its outbox instead of one. No single function stands out, and the change stream is not the cause. The row with `restoreInput: false` shows how much the shop saves without that option.",
+    "With `later`, the library commits simultaneous orders together, whereas the hand-written shops need one transaction for each order. With awaited inserts, both send the same commands, and the library is slower because it does more for each order: it builds an envelope, keeps published events, and has seven indexes on its outbox instead of one. No single function stands out, and the change stream is not the cause.",
   warmUp: false,
   open: (options) =>
     openShops(
@@ -92,7 +96,6 @@ export const orders: Bench = {
         WITH_KEYS,
         ...PEERS.map(([peer]) => peer),
         WITH_AWAIT,
-        WITHOUT_RESTORE_INPUT,
         POLLING_WITH_AWAIT,
       ],
       LOAD,
@@ -103,7 +106,7 @@ export const orders: Bench = {
 export const reading: Bench = {
   id: "reading",
   title:
-    "The load is the same as in [orders](#orders), but the shop does more. Its action reads a customer, updates their credit and inserts the order, and three services consume the event. The tuned variant uses the [options for batches](../../mixins/docs/batches.md#on-request) (`group`, `preload`, `handleAll`, `pure` and `later`) and `restoreInput: false`",
+    "The load is the same as in [orders](#orders), but the shop does more. Its action reads a customer, updates their credit and inserts the order, and three services consume the event. The tuned variant uses the [options for batches](../../mixins/docs/batches.md#on-request) (`group`, `preload`, `handleAll`, `pure` and `later`)",
   headline: "The same with database reads and three consumers",
   units: UNITS,
   goals: [
@@ -121,6 +124,7 @@ export const reading: Bench = {
     ),
     createRateGoal("The tuned rate, relative to", WITH_OPTIONS, READING_BY_HAND, 2.2),
     createRateGoal("The tuned rate, relative to", WITH_OPTIONS, IN_BULK, 0.8),
+    ...createRegressionGoals([WITH_DEFAULTS, IN_PLAIN_MODE, WITH_OPTIONS]),
   ],
   limit:
     "The single thread of Node.js is fully used. With its default options, the library sends the same six commands as the hand-written shop, but it also checks and copies data and builds envelopes. No single function stands out in the profile, and about 15 % of the time is in the library's own code. When tuned, it sends as few commands as the hand-written bulk version. The remaining difference is its work for each call and each message.",

@@ -10,10 +10,8 @@
  *   npm run faults -- --no-report   doesn't update results.json and docs/contributors/faults.md
  *   npm run faults -- --page        runs nothing, and writes docs/contributors/faults.md from results.json
  *
- * With the variable FAULT_DEFAULTS=1.8 or 1.7, the nodes use those defaults of the library instead of the product's.
- *
  * A run of all scenarios removes the stored results of other commits. A run of selected scenarios replaces only their
- * results. With --short, --alone or FAULT_DEFAULTS, no results are stored.
+ * results. With --short or --alone, no results are stored.
  */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
@@ -50,13 +48,7 @@ run(async () => {
   const allScenarios = await loadScenarios();
   const { values, positionals } = readArguments(allScenarios);
   if (values.page) return writePage();
-  const { FAULT_DEFAULTS } = process.env;
-  if (FAULT_DEFAULTS && !["1.7", "1.8"].includes(FAULT_DEFAULTS)) {
-    fail("FAULT_DEFAULTS must be 1.7 or 1.8.");
-    process.exit(2);
-  }
   const isReported = !(
-    FAULT_DEFAULTS ||
     values["no-report"] ||
     values.short ||
     values.alone ||

@@ -1,6 +1,6 @@
 /** Finds the English texts that another language's catalogue lacks. */
 import { readCatalog } from "#shared/catalog-files";
-import { isBuiltIn } from "#shared/node/defaults";
+import { isBuiltIn } from "#shared/node/built-in-services";
 import { listServiceNames } from "../../cli/supervisor/nodes.ts";
 
 /** Returns each missing or empty text as `"key" in "section"`. */

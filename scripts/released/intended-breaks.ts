@@ -5,6 +5,17 @@
  */
 export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   // The library
+  'The library has one behaviour, that of `defaults: "1.8"`': [
+    `type BackboneOptions: Type '"1.7"' is not assignable to type '"1.8"'.`,
+  ],
+  "A transaction does not run again on changed input": [],
+  "The library's warnings of a wrong result are errors": [],
+  "`later.insertOne` sets `_id` at the call": [],
+  "Callers without a user id don't share a response": [],
+  "The library exports only what its manual shows": [
+    "route POST /api/v1/ops/pauses: gives /200/application/json/unableNodes: it was removed",
+    "action ops.pause: gives /unableNodes: it was removed",
+  ],
   // Accounts
   "Only the mail's reader sets a password or confirms an address": [
     "error EMAIL_NOT_VERIFIED: it was removed",

@@ -79,7 +79,6 @@ export const flowActions = {
     params: PauseParams.properties,
     result: Type.Object({
       ...PauseSchema.properties,
-      unableNodes: Names,
       warning: nullable(
         Type.String({
           description: "Explains why some work continues despite the pause.",

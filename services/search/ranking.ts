@@ -2,7 +2,8 @@
  * Gives a weight to each indexed word that a query's word can match, such as its other forms and synonyms. Ranks the
  * hits by these weights.
  */
-import { computeEditDistance, getMaxTypos, isCompoundPart } from "#shared/text/typos";
+import { computeEditDistance } from "#backbone/basics";
+import { getMaxTypos, isCompoundPart } from "#shared/text/typos";
 import type { QueryWord } from "#shared/text/words";
 import type { SearchDoc } from "./model.ts";
 

@@ -45,19 +45,13 @@ const findCrossDomainImports = (candidates: readonly Import[]): Import[] =>
 /** The library's layers, from bottom to top. */
 const LIBRARY_LAYERS =
   `util contracts mongo amqp telemetry outbox idempotency options.ts settings.ts installation backbone.ts
-  jobs dead-letters consumer relay health service db operations testing compat index.ts entries internal`.split(
+  jobs dead-letters consumer relay health service db operations testing index.ts entries internal`.split(
     /\s+/,
   );
-/**
- * Returns a library file's index in `LIBRARY_LAYERS`. Mixin and middleware files count as `service`.
- * `compat/restore-input/` counts as `outbox`, because the transactions call it.
- */
+/** Returns a library file's index in `LIBRARY_LAYERS`. Mixin and middleware files count as `service`. */
 const getLibraryLayer = (file: string): number =>
   LIBRARY_LAYERS.indexOf(
-    file
-      .replace("/compat/restore-input/", "/outbox/")
-      .split("/")[1]
-      .replace(/^\w+\.(mixin|middleware)\.ts$/, "service"),
+    file.split("/")[1].replace(/^\w+\.(mixin|middleware)\.ts$/, "service"),
   );
 
 /** Returns an import cycle as text, such as "a -> b -> a", or undefined if there is none. */

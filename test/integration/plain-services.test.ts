@@ -4,7 +4,6 @@ import { ServiceBroker } from "moleculer";
 import { testServers } from "#harness/servers";
 import { createRegistry } from "#shared/domain/registry";
 import { backboneMiddlewares } from "#shared/node/backbone";
-import { normalizeFilter } from "../../mixins/mongo/filters.ts";
 import { contracts } from "../../services/contracts.ts";
 import gateway from "../../services/gateway/gateway.service.ts";
 import { readEnv } from "../../services/settings.ts";
@@ -64,16 +63,9 @@ it("a node warns once if an event of the outbox is emitted or broadcast", async 
   ]);
 });
 
-it("the checks of the newer defaults end when a node loads a service without a contract", () => {
+it("a service without a contract gets the check of filters too", () => {
   const { broker } = createNode();
-  const { settings, database } = broker.backbone;
-  const collection = database("tickets").collection("tickets");
-  expect(() => normalizeFilter({ unitId: undefined }, collection)).toThrow(
-    "has undefined for unitId",
-  );
-  expect(settings.requiresEntityFields).toBe(true);
   broker.createService({ name: "greeter" });
-  const filter = { unitId: { $in: [undefined] } };
-  expect(normalizeFilter(filter, collection)).toEqual(filter);
-  expect(settings).toMatchObject({ requiresEntityFields: false, sendsInserts: true });
+  const greetings = broker.backbone.database("greeter").collection("greetings");
+  expect(() => greetings.find({ unitId: undefined })).toThrow("has undefined for unitId");
 });

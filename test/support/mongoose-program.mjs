@@ -84,27 +84,31 @@ const listEvents = async (eventType) =>
   );
 const runAdminCommand = (command) => broker.backbone.client.db("admin").command(command);
 
-test("a write through connection.db warns and bypasses the transaction, while connection.collection joins it", async ({
-  mock,
-}) => {
-  const warn = mock.method(process, "emitWarning", () => {});
-  const { connection } = mongoose;
-  await connection.db.collection("notes").insertOne({ _id: "before" });
-  assert.equal(warn.mock.callCount(), 0);
+test("in a transaction, a write through connection.db is rejected, while connection.collection joins and GridFS stays outside", async () => {
+  const { connection, mongo } = mongoose;
+  const writePast = (_id) => connection.db.collection("notes").insertOne({ _id });
+  await writePast("before");
   await assert.rejects(
     transact(async () => {
       await connection.collection("notes").insertOne({ _id: "joined" });
-      assert.equal(warn.mock.callCount(), 0);
-      await connection.db.collection("notes").insertOne({ _id: "past" });
-      throw new Error("Undone.");
+      const upload = new mongo.GridFSBucket(connection.db).openUploadStream("a.txt");
+      await new Promise((resolve, reject) =>
+        upload.on("error", reject).end("text", resolve),
+      );
+      await writePast("past");
     }),
-    /Undone/,
+    /"notes".*can't join the transaction.*Remedy/,
   );
-  assert.match(warn.mock.calls[0].arguments[0], /"notes".*does not join.*remedy/);
+  const afterwards = {};
+  await transact(async (tx) =>
+    tx.afterCommit(() => Object.assign(afterwards, { write: writePast("after") })),
+  );
+  await afterwards.write;
   assert.deepEqual(await connection.collection("notes").distinct("_id"), [
+    "after",
     "before",
-    "past",
   ]);
+  assert.equal(await connection.collection("fs.files").countDocuments(), 1);
 });
 
 test("every Mongoose write method commits or rolls back together with the transaction's event", async () => {
@@ -367,17 +371,16 @@ test("concurrent transactions commit or roll back only their own entities", asyn
   await assertTitles("a", "c", "e");
 });
 
-test("a node without the mongooseTransactions middleware logs a warning that names the fix", async (t) => {
+test("a node without the mongooseTransactions middleware starts only if its models are separate on purpose", async (t) => {
   const create = (options) =>
     new ServiceBroker({
       logger: false,
       middlewares: [backbone({ amqpUrl: false, database, ...options })],
     });
-  const plain = create({ mongoUrl });
-  t.after(() => plain.stop());
-  const warn = t.mock.method(plain.logger, "warn");
-  await plain.start();
-  assert.match(warn.mock.calls[0].arguments[0], /Remedy: add mongooseTransactions/);
+  await assert.rejects(create({ mongoUrl }).start(), /Remedy: add mongooseTransactions/);
+  const separate = create({ mongoUrl, separateMongoose: true });
+  t.after(() => separate.stop());
+  await separate.start();
   if (mongoose.version.startsWith("8."))
     await assert.rejects(
       create({ mongoClient: mongoose.connection.getClient() }).start(),

@@ -6,12 +6,7 @@ let shipping: Isolated;
 
 beforeAll(async () => {
   const mongoUrl = process.env.MONGO_URL;
-  shipping = await isolate(schema, {
-    defaults: "1.8",
-    mongoUrl,
-    contracts: [orders],
-    strict: true,
-  });
+  shipping = await isolate(schema, { mongoUrl, contracts: [orders] });
 }, 60_000);
 
 afterAll(() => shipping.stop(), 60_000);

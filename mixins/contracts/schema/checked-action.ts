@@ -54,7 +54,7 @@ export function checkedAction<S extends TSchema>(
 /**
  * Returns the Moleculer `meta` for calling an action on behalf of an operator who is already authorized. The action
  * takes the operator's id from `$operator`, instead of asking the application's function `actorOf`. The id is repeated
- * in `user`, because nodes with release 1.0.0 of the library read only that field.
+ * in `user`, where the application's hooks and the default `actorOf` look for it.
  */
 export const buildOperatorMeta = (id: string): object => ({
   $operator: id,

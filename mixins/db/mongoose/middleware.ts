@@ -9,7 +9,7 @@ import { SetupError } from "../../util/errors/setup-error.ts";
 import { asMiddleware } from "../../util/process/moleculer.ts";
 import { getField } from "../../util/values/get-field.ts";
 import { redirectCollections } from "./collections.ts";
-import { warnOfDriverWrites } from "./driver-writes.ts";
+import { rejectDriverWrites } from "./driver-writes.ts";
 import { trackModels } from "./models.ts";
 import { restoreDocuments } from "./restore-documents.ts";
 import { CONNECTING, type Mongoose } from "./types.ts";
@@ -49,7 +49,7 @@ export function mongooseTransactions(instance: { version: string }): Middleware 
     redirectCollections(mongoose, joinsTransactions);
     trackModels(mongoose, joinsTransactions);
     restoreDocuments(mongoose);
-    warnOfDriverWrites(mongoose, isMongooseClient);
+    rejectDriverWrites(mongoose, isMongooseClient);
   }
   return asMiddleware({
     name: "MongooseTransactions",

@@ -6,7 +6,7 @@
 import type { ClientSession, Db, Document, Filter, WithId } from "mongodb";
 import { rethrowFromBackbone } from "../../util/errors/origin.ts";
 import { MAX_TIME_MS } from "../client.ts";
-import { normalizeFilter } from "../filters.ts";
+import { checkFilter } from "../filters.ts";
 import { findBatch, findRun } from "../scope.ts";
 
 export interface Query<T> {
@@ -41,8 +41,9 @@ export async function readTogether<Q extends Queries>(
 ): Promise<QueryResults<Q>> {
   const entries = Object.entries(queries);
   const lookupStages = entries.map(([as, { from, filter, projection }]) => {
+    checkFilter(filter, from);
     const pipeline = [
-      { $match: normalizeFilter(filter, { db, collectionName: from }) },
+      { $match: filter },
       ...(projection ? [{ $project: projection }] : []),
     ];
     return { $lookup: { from, as, pipeline } };

@@ -65,13 +65,6 @@ export async function sendWrites(
     needsSeveralCommands(writeGroups) &&
     (hasBulkWrite.get(client) ?? (await detectBulkWrite(client)));
   for (const { writes, bytes } of splitIntoCommands(writeGroups, mayMix)) {
-    for (const { write } of writes)
-      if (write.name === "insertOne" && write.instance) {
-        // Unlike an assignment, `Reflect.set` does not throw for a frozen instance.
-        if (write.instance._id == null)
-          Reflect.set(write.instance, "_id", client.options.pkFactory.createPk());
-        write.document._id ??= write.instance._id;
-      }
     await (bytes > MAX_COMMAND_BYTES
       ? sendThroughDriver(session, writes).catch((error: unknown) =>
           throwWriteError(error, writes[0]),
@@ -151,7 +144,7 @@ function fits(
  * argument, so that the driver applies that option or throws its own error.
  */
 function measure(write: Write): number {
-  const { name, call, index, instance, ...values } = write;
+  const { name, call, index, ...values } = write;
   const options = call?.options ?? {};
   const types = "update" in write ? UPDATE_OPTIONS : DELETE_OPTIONS;
   const isUsual =

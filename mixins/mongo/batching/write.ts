@@ -27,8 +27,6 @@ export type Write = {
   call?: WriteCall;
   /** The position of an inserted document in its call. */
   index?: number;
-  /** The instance of a class of which `document` is a copy. Both get the same `_id` when the write is sent. */
-  instance?: Document | undefined;
 } & (
   | { name: "insertOne"; document: Document }
   | { name: "updateOne" | "updateMany"; filter: Document; update: Document | Document[] }

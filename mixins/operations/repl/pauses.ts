@@ -25,13 +25,13 @@ const formatPause = (pause: Pause & { warning?: string | null }): string =>
 
 /**
  * Returns an extra line of output that says what the pause stops, taken from the service's or job type's `whilePaused`.
- * Returns an empty string if there is no such text, or if the relay runs release 1.4.0, which doesn't report it.
+ * Returns an empty string if there is no such text.
  */
 async function readEffect(
   ask: Ask,
   { service, kind = null }: Arguments,
 ): Promise<string> {
-  const { effects = [] }: { effects?: Record<string, unknown>[] } = await ask("pauses");
+  const { effects }: { effects: Record<string, unknown>[] } = await ask("pauses");
   const effectEntry = effects.find(
     (entry) => entry.service === service && entry.kind === kind,
   );

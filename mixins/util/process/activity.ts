@@ -27,8 +27,8 @@ export interface ConsumerReport {
   consumer: string;
   /** How long the consumer has held its oldest unacknowledged message. RabbitMQ can't provide this figure. */
   holdsForMs: number;
-  /** The number of unacknowledged messages that the consumer holds. Nodes before release 1.4.0 don't report it. */
-  held?: number;
+  /** The number of unacknowledged messages that the consumer holds. */
+  held: number;
   /**
    * A count of the consumer's results since it was created, such as handled events, duplicates, failed attempts and
    * postponements. It grows as long as the consumer makes progress.
@@ -53,23 +53,14 @@ export interface RunnerReport {
   /** The job types that the runner runs, under the names that are stored in the jobs. */
   kinds: string[];
   lanes: string[];
-  /**
-   * For each job type, the number of jobs that have ended since the runner started, and when the last one ended. Nodes
-   * before release 1.4.0 don't report it.
-   */
-  ended?: { kind: string; count: number; at: Date }[];
-  /**
-   * The job types (`kinds`) and the lanes (named queues of jobs) that have a rate limit. Nodes before release 1.4.0
-   * don't report them.
-   */
-  limited?: { kinds: string[]; lanes: string[] };
-  /**
-   * The rate-limited job types (`kinds`) and lanes (named queues of jobs) that are currently paused, because a job has
-   * called `throttle` to slow down for an external service. Nodes before release 1.5.0 don't report them.
-   */
-  throttled?: { kinds: string[]; lanes: string[] };
-  /** The job types that have a schedule (`repeat`). Nodes before release 1.5.0 don't report them. */
-  schedules?: string[];
+  /** For each job type, the number of jobs that have ended since the runner started, and when the last one ended. */
+  ended: { kind: string; count: number; at: Date }[];
+  /** The job types (`kinds`) and the lanes (named queues of jobs) that have a rate limit. */
+  limited: { kinds: string[]; lanes: string[] };
+  /** The job types and the lanes that are paused, because a job has called `throttle` to slow down for an external service. */
+  throttled: { kinds: string[]; lanes: string[] };
+  /** The job types that have a schedule (`repeat`). */
+  schedules: string[];
   /** The error's code if the runner's last attempt to fetch and lock due jobs in MongoDB has failed. */
   fault?: string | undefined;
 }

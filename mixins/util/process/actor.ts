@@ -14,7 +14,7 @@ export const FINGERPRINT_PREFIX = "unidentified:";
 const META_ID_FIELDS = ["userId", "userID", "user_id"];
 const USER_ID_FIELDS = ["id", "_id", ...META_ID_FIELDS, "sub", "uid", "uuid"];
 
-function findUserId(meta: object): string | undefined {
+export function findUserId(meta: object): string | undefined {
   const user = getField(meta, "user");
   return [
     typeof user === "object" ? undefined : user,

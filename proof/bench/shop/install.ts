@@ -48,8 +48,13 @@ const README_EDITS: readonly Edit[] = [
 
 /** Makes the README's program await its inserts, instead of using `later`. */
 const AWAIT_EDITS: readonly Edit[] = [[/(tx\.collection\("\w+"\))\.later/g, "await $1"]];
-/** Turns the README's program into that of a release before 1.8.0, which has no option `defaults`. */
-const OLD_RELEASE_EDITS: readonly Edit[] = [...AWAIT_EDITS, [/defaults: "1\.8",/, ""]];
+/** The options that the manual of release 1.9.0 recommends, for a comparison with that release. */
+const LAST_RELEASE_EDITS: readonly Edit[] = [
+  [
+    /backbone\(\{/,
+    '$& defaults: "1.8", restoreInput: !process.env.RELAY.startsWith("options"),',
+  ],
+];
 
 const instrument = (program: string, edits: readonly Edit[]): string =>
   edits.reduce((text, [find, replace]) => {
@@ -95,24 +100,19 @@ async function install(folder: string, checkout: string): Promise<string> {
     read("mixins/README.md"),
   )?.[1];
   const program = instrument(readmeProgram ?? "", README_EDITS);
-  const hasDefaults = readFileSync(join(checkout, "mixins/options.ts"), "utf8").includes(
-    "defaults?:",
-  );
-  writeFileSync(
-    join(folder, "readme.mjs"),
-    instrument(program, hasDefaults ? [] : OLD_RELEASE_EDITS),
-  );
-  writeFileSync(join(folder, "readme-await.mjs"), instrument(program, AWAIT_EDITS));
-  writeFileSync(
-    join(folder, "readme-unwatched.mjs"),
-    instrument(program, [...AWAIT_EDITS, [/backbone\(\{/, "$& restoreInput: false,"]]),
-  );
-  writeFileSync(
-    join(folder, "shop.mjs"),
-    instrument(read("examples/shop/shop.mjs"), SHOP_EDITS),
-  );
   for (const file of readdirSync(import.meta.dirname))
     if (file.endsWith(".mjs"))
       cpSync(join(import.meta.dirname, file), join(folder, file));
+  const programs = {
+    "readme.mjs": program,
+    "readme-await.mjs": instrument(program, AWAIT_EDITS),
+    "shop.mjs": instrument(read("examples/shop/shop.mjs"), SHOP_EDITS),
+    "reading-library.mjs": read("proof/bench/shop/reading-library.mjs"),
+  };
+  for (const [file, text] of Object.entries(programs))
+    writeFileSync(
+      join(folder, file),
+      instrument(text, checkout === ROOT ? [] : LAST_RELEASE_EDITS),
+    );
   return folder;
 }

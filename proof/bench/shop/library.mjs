@@ -1,15 +1,12 @@
 // The benchmarks' example shop, built on the library. It runs the first program of the library's README. With
-// RELAY=await, that program awaits its inserts, and RELAY=unwatched also turns off `restoreInput`. With RELAY=keys, it
-// runs examples/shop instead, and sends an idempotency key with each order.
+// RELAY=await, that program awaits its inserts. With RELAY=keys, it runs examples/shop instead, and sends an idempotency
+// key with each order. The shops of another commit have the suffix `-other`.
 import { recordShipment, serveBenchmark } from "./drive.mjs";
 
-const hasKeys = process.env.RELAY === "keys";
-const PROGRAMS = {
-  keys: "./shop.mjs",
-  await: "./readme-await.mjs",
-  unwatched: "./readme-unwatched.mjs",
-};
-const { broker } = await import(PROGRAMS[process.env.RELAY] ?? "./readme.mjs");
+const [variant] = process.env.RELAY.split("-");
+const hasKeys = variant === "keys";
+const PROGRAMS = { keys: "./shop.mjs", await: "./readme-await.mjs" };
+const { broker } = await import(PROGRAMS[variant] ?? "./readme.mjs");
 
 broker.localBus.on("shipped", recordShipment);
 await broker.start();

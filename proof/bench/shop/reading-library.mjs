@@ -14,17 +14,15 @@ import {
 } from "./reading-work.mjs";
 
 const { MONGO_URL, AMQP_URL, DB_PREFIX, RELAY } = process.env;
-const isTuned = RELAY === "options";
+const isTuned = RELAY.startsWith("options");
 const broker = new ServiceBroker({
   logLevel: "warn",
   middlewares: [
     backbone({
-      defaults: "1.8",
       mongoUrl: MONGO_URL,
       amqpUrl: AMQP_URL,
       database: (name) => `${DB_PREFIX}_${name}`,
-      plain: RELAY === "plain",
-      restoreInput: !isTuned,
+      plain: RELAY.startsWith("plain"),
       queuePrefix: `${RELAY}.`,
     }),
   ],

@@ -15,12 +15,8 @@ import { resolveCode } from "../product/checkout.ts";
 import { installOtherShops, installShops } from "./install.ts";
 
 export const LIBRARY = "this library";
-/** The start of the variant's name for the commit that `--against` names. That commit's id is appended. */
-export const OTHER_LIBRARY = "this library at";
 export const WITH_KEYS = "this library with idempotency keys";
 export const WITH_AWAIT = "this library with awaited inserts";
-export const WITHOUT_RESTORE_INPUT =
-  "this library with awaited inserts and restoreInput: false";
 export const CHANNELS = "@moleculer/channels (can lose or repeat events)";
 export const BY_DEBEZIUM = "Debezium Server with an inbox";
 export const POLLING = "a polling outbox";
@@ -41,7 +37,6 @@ const PROGRAMS = {
   [LIBRARY]: { file: "library.mjs", key: "library" },
   [WITH_KEYS]: { file: "library.mjs", key: "keys" },
   [WITH_AWAIT]: { file: "library.mjs", key: "await" },
-  [WITHOUT_RESTORE_INPUT]: { file: "library.mjs", key: "unwatched" },
   [CHANNELS]: { file: "channels.mjs", key: "channels" },
   [BY_DEBEZIUM]: { file: "by-hand.mjs", key: DEBEZIUM },
   [POLLING]: { file: "by-hand.mjs", key: "polling" },
@@ -63,14 +58,22 @@ async function installPrograms(
 ): Promise<Program[]> {
   const folder = await installShops();
   const programs: Program[] = names.map((name) => ({ name, folder, ...PROGRAMS[name] }));
-  if (!against || !names.includes(LIBRARY)) return programs;
+  if (!against) return programs;
   const otherCode = resolveCode(against);
-  return programs.toSpliced(names.indexOf(LIBRARY) + 1, 0, {
-    name: `${OTHER_LIBRARY} ${otherCode.name}`,
-    folder: await installOtherShops(otherCode.folder()),
-    file: PROGRAMS[LIBRARY].file,
-    key: "other",
-  });
+  const otherFolder = await installOtherShops(otherCode.folder());
+  return programs.flatMap((program) =>
+    program.name.startsWith(LIBRARY)
+      ? [
+          program,
+          {
+            ...program,
+            name: `${program.name} at ${otherCode.name}`,
+            folder: otherFolder,
+            key: `${program.key}-other`,
+          },
+        ]
+      : program,
+  );
 }
 
 export type Load = { orders: number } & ({ customers: number } | { perSecond: number });

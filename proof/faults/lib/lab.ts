@@ -191,7 +191,6 @@ export class Lab {
     const env = {
       ...NODE_SETTINGS,
       FAULT_DOMAIN: this.#options.domain,
-      FAULT_DEFAULTS: process.env.FAULT_DEFAULTS ?? "",
       FAULT_SHARED_DATABASE: this.#options.sharedDatabase.join(","),
       DB_PREFIX: this.prefix,
       MONGO_URL,

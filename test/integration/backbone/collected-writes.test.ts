@@ -36,7 +36,7 @@ async function start(defer: Defer) {
   const consumes = { "plain.came": run, "pure.came": { handle: run, pure: true } };
   const service = await isolate(
     { name: "shop", mixins: [consumerMixin()], consumes },
-    { mongoClient: client },
+    { mongoClient: client, strict: false },
   );
   defer(() => service.stop());
   const { maxWireVersion } = await admin.db("admin").command({ hello: 1 });
@@ -333,15 +333,24 @@ describe("concurrent transactions with only batched writes", () => {
   });
 });
 
-describe("awaited inserts", () => {
+/** Runs `work` as an event handler, and returns the result of its last run. */
+async function inHandler(work, node = service) {
+  const results = [];
+  handle = async (tx) => results.push(await work(tx));
+  await node.deliver("plain.came", {});
+  return results.at(-1);
+}
+
+describe("a handler's awaited inserts", () => {
   it("consecutive inserts share a command, and store each document as it was at the call", async () => {
     const [firstDoc, secondDoc] = [{ n: 1 }, { n: 2 }];
-    const results = await store.inTransaction(async (tx) => {
+    const results = await inHandler(async (tx) => {
       const first = await things(tx).insertOne(firstDoc);
       firstDoc.n = 7;
       return [first, await things(tx).insertMany([secondDoc])];
     });
-    expect(commands).toEqual(["insert"]);
+    // The other insert is that of the inbox entry.
+    expect(commands).toEqual(["insert", "insert"]);
     expect(await stored()).toEqual([{ _id: firstDoc._id, n: 1 }, secondDoc]);
     expect(results).toEqual([
       { acknowledged: true, insertedId: firstDoc._id },
@@ -351,7 +360,7 @@ describe("awaited inserts", () => {
 
   it("an insert is sent immediately if its document contains a value that can't be copied", async () => {
     const bytes = Buffer.from("a");
-    await store.inTransaction(async (tx) => {
+    await inHandler(async (tx) => {
       await things(tx).insertOne({ bytes });
       bytes.write("b");
     });
@@ -366,7 +375,7 @@ describe("awaited inserts", () => {
     "a duplicate key is thrown at the insert's await, even if the function then %s",
     async (_, next) => {
       await db.collection("things").insertOne({ _id: "a" });
-      const transaction = store.inTransaction(async (tx) => {
+      const transaction = inHandler(async (tx) => {
         await things(tx)
           .insertOne({ _id: "a" })
           .catch(() => Promise.reject(new Error("It is taken.")));
@@ -377,7 +386,7 @@ describe("awaited inserts", () => {
   );
 
   it("nothing is committed if an unawaited promise chain continues after an insert", async () => {
-    const transaction = store.inTransaction(async (tx) => {
+    const transaction = inHandler(async (tx) => {
       void things(tx)
         .insertOne({ _id: "a" })
         .then(() => new Promise(() => {}));
@@ -395,8 +404,8 @@ describe("awaited inserts", () => {
       return plain.countDocuments({}, { session: tx.session });
     };
     const counts = [
-      await secondNode.store.inTransaction(insertAndCount),
-      await secondNode.store.inTransaction(insertAndCount),
+      await inHandler(insertAndCount, secondNode.service),
+      await inHandler(insertAndCount, secondNode.service),
     ];
     expect([counts, runs]).toEqual([[1, 2], 3]);
     secondNode.commands.length = 0;

@@ -1,5 +1,4 @@
 /** Tests that `preload` combines the reads of grouped transactions without changing their results. */
-import { once } from "node:events";
 import { expect, it } from "@jest/globals";
 import { ObjectId } from "mongodb";
 import { outboxMixin } from "#backbone";
@@ -107,9 +106,9 @@ it("a preloaded document is used only for a read by exactly that id, without oth
   expect(results).toEqual([null, null, { _id: "b" }, undefined, 6, 4]);
 });
 
-it("warns if preload is given a filter instead of an id, and still runs the function", async () => {
-  const warning = once(process, "warning");
+it("rejects a preload that has a filter instead of an id", async () => {
   const options = { group: "all", preload: { accounts: { _id: "a" } } };
-  expect(await service.transaction(null, async () => 1, options)).toBe(1);
-  expect((await warning)[0].message).toMatch(/preload that saves nothing/);
+  await expect(service.transaction(null, async () => 1, options)).rejects.toThrow(
+    "preload that saves nothing",
+  );
 });

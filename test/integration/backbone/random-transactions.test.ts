@@ -27,7 +27,10 @@ const service = await setUp(async (defer) => {
   const handle = ({ payload }, tx) => programsByOwner.get(payload.owner)(tx);
   const consumes = { "plain.came": handle, "pure.came": { handle, pure: true } };
   const schema = { name: "shop", mixins: [consumerMixin()], consumes };
-  const service = await isolate(schema, { mongoUrl: testServers().mongoUrl });
+  const service = await isolate(schema, {
+    strict: false,
+    mongoUrl: testServers().mongoUrl,
+  });
   defer(() => service.stop());
   for (const name of ["rows", "counters"]) await service.db.createCollection(name);
   return service;

@@ -1,6 +1,6 @@
 /** Tests how the transaction runner handles common programming mistakes and failed commits. */
 import { setImmediate as turn } from "node:timers/promises";
-import { beforeEach, describe, expect, it, jest } from "@jest/globals";
+import { beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { CommitUnknownError, outboxMixin, TransactionEndedError } from "#backbone";
 import { isTransient, matching, readTogether } from "#backbone/support";
@@ -15,7 +15,7 @@ const { client, service } = await setUp(async (defer) => {
   const client = new MongoClient(testServers().mongoUrl, { appName });
   defer(() => client.close());
   const schema = { name: "shop", mixins: [outboxMixin()] };
-  const service = await isolate(schema, { mongoClient: client });
+  const service = await isolate(schema, { mongoClient: client, strict: false });
   defer(() => service.stop());
   return { client, service };
 });
@@ -169,8 +169,7 @@ describe("errors that the function catches", () => {
       code: 11_000,
       message: expect.stringContaining("remedy: use updateOne with upsert"),
     });
-    // The function runs twice, because the first run deferred its insert and so couldn't see the error.
-    expect([runs, await loadTakenCounts()]).toEqual([2, [0, 0, 0]]);
+    expect([runs, await loadTakenCounts()]).toEqual([1, [0, 0, 0]]);
   });
 
   it("a function may replace a caught error with its own, but a write conflict still causes a retry", async () => {
@@ -202,46 +201,42 @@ describe("undefined values", () => {
   const undefinedFilter = { _id: undefined };
   const increment = { $inc: { taken: 1 } };
 
-  it("undefined in a filter matches no documents and causes a warning, inside and outside a transaction", async () => {
-    using warnings = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
-    const before = await stock.find().toArray();
-    const tryAll = async (rows) => {
-      expect([
-        await rows.findOne(undefinedFilter),
-        await rows.findOneAndUpdate({ $or: [undefinedFilter] }, increment),
-        await rows.countDocuments({ bins: { $elemMatch: { bin: undefined } } }),
-        await rows.find({}).filter(undefinedFilter).toArray(),
-      ]).toEqual([null, null, 0, []]);
-      await rows.updateMany(undefinedFilter, increment);
-      await rows.updateMany({}, { $pull: { bins: { bin: undefined } } });
-      await rows.updateMany(
-        {},
-        { $set: { "bins.$[b].bin": 2 } },
-        { arrayFilters: [{ "b.bin": undefined }] },
-      );
-      await rows.bulkWrite([{ deleteMany: { filter: undefinedFilter } }]);
-      await rows.deleteMany(undefinedFilter);
-    };
-    await tryAll(stock);
-    await inTransaction(async (tx) => {
-      await tryAll(tx.collection("stock"));
-      tx.collection("stock").later.deleteMany(undefinedFilter);
-      expect(
-        await readTogether(tx, { rows: matching("stock", undefinedFilter) }),
-      ).toEqual({
-        rows: [],
-      });
-    });
-    expect([
-      await stock.distinct("_id", undefinedFilter),
-      await stock.aggregate().match(undefinedFilter).toArray(),
-      await stock
-        .aggregate([{ $facet: { rows: [{ $match: undefinedFilter }] } }])
-        .toArray(),
-    ]).toEqual([[], [], [{ rows: [] }]]);
-    expect(await stock.find().toArray()).toEqual(before);
-    expect(warnings.mock.calls[0][0]).toContain("on stock has undefined for _id");
-  });
+  it.each([
+    ["findOne", (rows) => rows.findOne(undefinedFilter)],
+    ["distinct", (rows) => rows.distinct("_id", undefinedFilter)],
+    [
+      "$elemMatch",
+      (rows) => rows.countDocuments({ bins: { $elemMatch: { bin: undefined } } }),
+    ],
+    ["$pull", (rows) => rows.updateMany({}, { $pull: { bins: { bin: undefined } } })],
+    [
+      "arrayFilters",
+      (rows) =>
+        rows.updateMany({}, increment, { arrayFilters: [{ "b.bin": undefined }] }),
+    ],
+    [
+      "a stage that is added later",
+      (rows) => rows.aggregate().match(undefinedFilter).toArray(),
+    ],
+    [
+      "$facet",
+      (rows) =>
+        rows.aggregate([{ $facet: { rows: [{ $match: undefinedFilter }] } }]).toArray(),
+    ],
+    [
+      "readTogether",
+      (_, source) => readTogether(source, { rows: matching("stock", undefinedFilter) }),
+    ],
+  ])(
+    "undefined in a filter of %s is rejected, inside and outside a transaction",
+    async (_, use) => {
+      const message = "on stock has undefined for";
+      await expect((async () => use(stock, { db: stock.db }))()).rejects.toThrow(message);
+      await expect(
+        inTransaction(async (tx) => use(tx.collection("stock"), tx)),
+      ).rejects.toThrow(message);
+    },
+  );
 
   it("undefined fields are omitted from inserted and updated documents", async () => {
     await inTransaction(async (tx) => {

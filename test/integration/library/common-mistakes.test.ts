@@ -190,14 +190,14 @@ describe("loosely typed job options", () => {
   });
 });
 
-it("a misspelled handler option causes a warning, and an async `when` condition is rejected", async () => {
+it("a misspelled handler option and an async `when` condition are rejected", async () => {
   const declare = async (options) =>
     create().createService({
       name: "other",
       mixins: [consumerMixin()],
       consumes: { "a.b": { ...options, handle() {} } },
     });
-  expect(await collectWarnings(() => declare({ timeout: 1 }))).toContain(
+  await expect(declare({ timeout: 1 })).rejects.toThrow(
     "has timeout, which is no option",
   );
   await expect(declare({ when: async () => false })).rejects.toThrow("wrong when");

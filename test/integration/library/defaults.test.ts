@@ -1,5 +1,5 @@
-/** Tests the option `defaults`: what "1.8" changes, and that applications without the option are not affected. */
-import { beforeEach, describe, expect, it, jest } from "@jest/globals";
+/** Tests that an application without options loses no rows, deletes none by mistake, and publishes no hidden field. */
+import { beforeEach, describe, expect, it } from "@jest/globals";
 import DbService from "moleculer-db";
 import { MongoClient } from "mongodb";
 import { backbone, consumerMixin, jobsMixin, outboxMixin } from "#backbone";
@@ -33,7 +33,7 @@ const { ground, shop, mongoClient } = await setUp(async (defer) => {
       },
     },
   };
-  const shop = await isolate(schema, { defaults: "1.8", mongoClient });
+  const shop = await isolate(schema, { mongoClient, strict: false });
   defer(shop.stop);
   await shop.db.collection("people").createIndex({ email: 1 }, { unique: true });
   await shop.db.createCollection("totals");
@@ -61,7 +61,7 @@ beforeEach(async () => {
   commands = [];
 });
 
-describe('inserts with defaults: "1.8"', () => {
+describe("inserts", () => {
   it.each([
     ["await", awaitInsert, undefined],
     ["later", insertLater, undefined],
@@ -128,7 +128,7 @@ describe('inserts with defaults: "1.8"', () => {
   });
 });
 
-describe('undefined in a filter with defaults: "1.8"', () => {
+describe("undefined in a filter", () => {
   const token = undefined;
   it.each([
     ["deleteMany", (rows) => rows.deleteMany({ token })],
@@ -156,19 +156,32 @@ describe('undefined in a filter with defaults: "1.8"', () => {
     expect(await people.countDocuments({ n: 1, token: { $exists: false } })).toBe(2);
   });
 
-  it("is still compared as null by a broker with the older defaults on the same client", async () => {
-    using _warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
-    const database = () => shop.db.databaseName;
-    const { backbone } = ground.create({ mongoUrl: undefined, mongoClient, database });
-    expect(
-      await backbone.database("shop").collection("people").countDocuments({ token }),
-    ).toBe(1);
+  it.each([
+    ["deleteOne", (rows) => rows.deleteOne(token)],
+    ["deleteMany", (rows) => rows.deleteMany(token)],
+    ["findOneAndDelete", (rows) => rows.findOneAndDelete(token)],
+    ["updateMany", (rows) => rows.updateMany(token, { $set: { n: 1 } })],
+    ["bulkWrite", (rows) => rows.bulkWrite([{ deleteMany: { filter: token } }])],
+    ["a write outside the transaction", () => people.deleteMany(token)],
+  ])("is rejected as the whole filter of %s", async (_, use) => {
+    await expect(transaction(async (tx) => use(tx.collection("people")))).rejects.toThrow(
+      "has undefined as its filter",
+    );
+    expect(await people.countDocuments({ n: null })).toBe(1);
+  });
+
+  it("`find(undefined)` and `deleteMany()` select every document, as in the driver", async () => {
+    const counts = await transaction(async (tx) => [
+      (await tx.collection("people").find(token).toArray()).length,
+      (await tx.collection("people").deleteMany()).deletedCount,
+    ]);
+    expect(counts).toEqual([1, 1]);
   });
 });
 
 describe("a service whose adapter publishes entities", () => {
-  const create = (defaults, settings) => () =>
-    ground.create({ defaults }).createService({
+  const create = (settings) => () =>
+    ground.create().createService({
       name: "users",
       mixins: [DbService, outboxMixin()],
       adapter: new OutboxAdapter(),
@@ -176,38 +189,40 @@ describe("a service whose adapter publishes entities", () => {
       settings,
     });
 
-  it('must say which fields with defaults: "1.8"', () => {
-    expect(create("1.8", {})).toThrow(
+  it("must say which fields", () => {
+    expect(create({})).toThrow(
       /events of users would contain every field.*settings\.fields/,
     );
   });
 
   it.each([
-    ["1.8", { fields: ["_id"] }],
-    ["1.8", { fields: "_id name" }],
-    ["1.8", { excludeFields: ["hash"] }],
-    ["1.8", { excludeFields: [] }],
-    [undefined, {}],
-  ])("is accepted with the defaults %s and the settings %j", (defaults, settings) => {
-    expect(create(defaults, settings)).not.toThrow();
+    { fields: ["_id"] },
+    { fields: "_id name" },
+    { excludeFields: ["hash"] },
+    { excludeFields: [] },
+  ])("is accepted with the settings %j", (settings) => {
+    expect(create(settings)).not.toThrow();
   });
 });
 
-it.each([
-  [undefined, 1],
-  ["1.7", 0],
-  ["1.8", 0],
-])(
-  "the start recommends the option only if it is missing (%s)",
-  async (defaults, count) => {
-    const lines = [];
-    const listener = { newLogEntry: (level, [text]) => lines.push(`${level}: ${text}`) };
-    const middleware = backbone({ ...ground.options, amqpUrl: false, defaults });
-    const broker = ground.create({}, { middlewares: [middleware, listener] });
-    await broker.start();
-    await broker.stop();
-    expect(lines.filter((line) => /^info: .*defaults: "1\.8"/.test(line))).toHaveLength(
-      count,
-    );
-  },
-);
+it("a transaction inside one of another broker is rejected, but works after that one has ended", async () => {
+  const other = await ground.start([{ name: "other", mixins: [outboxMixin()] }], {
+    amqpUrl: false,
+  });
+  const write = () =>
+    other.getLocalService("other").transaction(null, (tx) => awaitInsert(tx, "ada"));
+  await expect(transaction(write)).rejects.toThrow("belongs to another broker");
+  const afterwards = Promise.withResolvers();
+  await transaction(async (tx) => tx.afterCommit(() => afterwards.resolve(write())));
+  await afterwards.promise;
+  expect(await ground.all("other", "people")).toHaveLength(1);
+});
+
+it("the options of release 1.9.0 are accepted, unless they ask for an unsafe behaviour", () => {
+  const create = (options) => () => backbone({ ...ground.options, ...options });
+  expect(
+    create({ defaults: "1.8", delayInserts: false, restoreInput: false }),
+  ).not.toThrow();
+  for (const options of [{ defaults: "1.7" }, { delayInserts: true }])
+    expect(create(options)).toThrow("docs/upgrading.md");
+});

@@ -344,9 +344,7 @@ describe("applications whose own names collide with the library's", () => {
       amqpUrl: false,
     });
     expect(await blog.call("mail.jobsState")).toMatchObject([{ failed: 1 }]);
-    await storeAsIn120("during");
     expect((await blog.call("mail.failedJobs.list")).items).toMatchObject([
-      { id: "during" },
       { id: "before" },
     ]);
     await blog.backbone.reports.beat();

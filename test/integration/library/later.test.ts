@@ -1,4 +1,4 @@
-/** Tests the places where `later` can't do what `await` does, and the warnings that say so. */
+/** Tests the ids, options and errors of `later` writes. */
 import { afterEach, beforeEach, expect, it, jest } from "@jest/globals";
 import { Collection, ObjectId } from "mongodb";
 import { outboxMixin } from "#backbone";
@@ -15,7 +15,7 @@ const start = (strict) =>
         .then(() => {});
     const schema = { name: "shop", mixins: [outboxMixin()], actions: { charge } };
     const { mongoUrl } = testServers();
-    const service = await isolate(schema, { mongoUrl, defaults: "1.8", strict });
+    const service = await isolate(schema, { mongoUrl, strict });
     defer(() => service.stop());
     for (const name of ["charges", "rows"]) await service.db.createCollection(name);
     const transaction = (work) =>
@@ -66,41 +66,44 @@ it("a read after the call of an action sees what the action has committed", asyn
   expect([count, warnings]).toEqual([1, []]);
 });
 
-it("an instance of a class gets its id, and a plain object can be inserted several times", async () => {
-  const order = new (class Order {})();
-  const row = {};
-  await transaction(async (tx) => {
-    rows(tx).later.insertOne(order);
-    for (row.n = 0; row.n < 2; row.n++) rows(tx).later.insertOne(row);
-  });
-  expect(await stored()).toMatchObject([{ _id: order._id }, { n: 0 }, { n: 1 }]);
-  expect([row._id, warnings]).toEqual([undefined, []]);
-});
-
 it.each([
-  class Order {},
-  class Note {
-    toBSON() {
-      return { ...this };
-    }
-  },
+  ["a plain object", () => ({})],
+  ["an instance of a class", () => new (class Order {})()],
 ])(
-  "an instance of %p gets its id only when it is sent, so that copies of it get their own",
-  async (Class) => {
-    const order = new Class();
-    await transaction(async (tx) => {
+  "%s gets its id at the call, so that an event and another collection can use it",
+  async (_, create) => {
+    const order = create();
+    const eventId = await transaction(async (tx) => {
       rows(tx).later.insertOne(order);
-      for (const to of ["cook", "driver"]) rows(tx).later.insertOne({ ...order, to });
-      rows(tx).later.insertOne(Object.freeze(new (class Receipt {})()));
+      tx.collection("charges").later.insertOne(order);
+      return tx.publish("order.placed", { orderId: order._id });
     });
-    expect(await stored()).toMatchObject([
-      { _id: order._id },
-      { to: "cook" },
-      { to: "driver" },
-      {},
-    ]);
+    const { body } = await db.collection("outbox").findOne({ eventId });
+    expect(JSON.parse(body).payload).toEqual({ orderId: order._id.toHexString() });
+    for (const name of ["rows", "charges"])
+      expect(await db.collection(name).distinct("_id")).toEqual([order._id]);
   },
 );
+
+it("an object that a loop reuses gets a new id for each insert, also across transactions and in a second run", async () => {
+  const row = {};
+  const frozen = Object.freeze({ n: 2 });
+  for (const _ of [1, 2])
+    await strict.transaction(async (tx) => {
+      for (row.n = 0; row.n < 2; row.n++) rows(tx).later.insertOne(row);
+      rows(tx).later.insertOne(frozen);
+    });
+  expect((await rows(strict.db).find().toArray()).map(({ n }) => n)).toEqual([
+    0, 1, 2, 0, 1, 2,
+  ]);
+});
+
+it("an id that the application has chosen is never replaced", async () => {
+  const row = { _id: new ObjectId() };
+  await expect(
+    transaction(async (tx) => rows(tx).later.insertMany([row, row])),
+  ).rejects.toMatchObject({ code: 11_000 });
+});
 
 it("an instance of a class has one id, also in two collections and in its toBSON", async () => {
   class Order {}
@@ -154,12 +157,6 @@ it("an instance whose toBSON needs a new id is stored as the driver stores it", 
   expect(await db.collection("charges").find().toArray()).toEqual([archived.toBSON()]);
 });
 
-it("with strict, inserting an instance of a class does not warn", async () => {
-  const order = new (class Order {})();
-  await strict.transaction(async (tx) => rows(tx).later.insertOne(order));
-  expect([order._id, warnings]).toEqual([expect.anything(), []]);
-});
-
 it.each([
   ["nothing", () => {}],
   ["a read", (tx) => tx.collection("charges").countDocuments()],
@@ -184,7 +181,7 @@ it.each(["deleteOne", "deleteMany"])(
     await rows(db).insertOne({ _id: "a" });
     const remove = (filter) => transaction(async (tx) => rows(tx).later[method](filter));
     await expect(remove(undefined)).rejects.toThrow(
-      `later.${method} on rows has no filter`,
+      "A write to rows has undefined as its filter",
     );
     expect(await stored()).toHaveLength(1);
     await remove({});
@@ -209,34 +206,11 @@ it("updates and deletes with a hint share a command, and an unknown index still 
   expect(calls.filter(({ collectionName }) => collectionName === "rows")).toEqual([]);
 });
 
-it("with strict, an inserted object gets no property, and only a reference to its missing id warns", async () => {
-  const row = { n: 1, note: undefined, paid: undefined };
-  await strict.transaction(async (tx) => {
-    rows(tx).later.insertOne({ _id: "first", parentId: undefined });
-    rows(tx).later.insertMany([row, row]);
-    await rows(tx).findOne({ n: row.n, ownerId: row._id ?? null });
-  });
-  expect([Reflect.ownKeys(row), "_id" in row]).toEqual([["n", "note", "paid"], false]);
-  expect(warnings).toEqual([]);
-  await strict.transaction(async (tx) => {
-    const order = {};
-    rows(tx).later.insertOne(order);
-    rows(tx).later.insertOne({ orderId: order._id });
-  });
-  expect(warnings).toEqual([
-    expect.stringMatching(/orderId .*later insert into rows.*new ObjectId/),
-  ]);
-});
-
-it("an option that changes no result warns once, and the write is still made", async () => {
-  await transaction(async (tx) => {
-    for (const _id of ["a", "b"])
-      rows(tx).later.insertOne({ _id }, { comment: "import" });
-  });
-  expect(await stored()).toHaveLength(2);
-  expect(warnings).toEqual([
-    expect.stringContaining("later.insertOne on rows has comment"),
-  ]);
+it("an option that `later` does not apply is an error", async () => {
+  await expect(
+    transaction(async (tx) => rows(tx).later.insertOne({}, { ordered: false })),
+  ).rejects.toThrow("later.insertOne on rows has ordered, which is no option");
+  expect(await stored()).toEqual([]);
 });
 
 it("a bulk operation on tx.session follows the writes before it, without a second run", async () => {

@@ -88,6 +88,37 @@ describe("job rate limits (perSecond)", () => {
     );
   });
 
+  it.each([undefined, "mail"])(
+    "without perSecond, `throttle()` pauses the lane %s until its time is over, also on another node",
+    async (lane) => {
+      const { ground, startNodes, schedule } = await setUpOffice();
+      let runs = 0;
+      const start = () =>
+        startNodes(
+          1,
+          { run: (_, { throttle }) => runs++ === 0 && throttle(600_000) },
+          () => [{ concurrency: 1, lanes: { mail: 1 } }],
+        );
+      const nodes = await start();
+      await schedule(nodes, { kind: "report", lane });
+      await ground.settled();
+      await schedule(nodes, { kind: "report", lane });
+      await schedule(await start(), { kind: "report", lane });
+      await ground.settled();
+      expect([runs, await ground.all("office", "jobs")]).toMatchObject([
+        1,
+        [{ attempts: 0 }, { attempts: 0 }],
+      ]);
+
+      await ground.client
+        .db(ground.options.database("office"))
+        .collection("backbone.rate_limits")
+        .updateMany({}, { $set: { pausedUntil: new Date(0) } });
+      await start();
+      await waitFor(() => runs === 3, { message: "the waiting jobs" });
+    },
+  );
+
   it("`throttle()` also delays jobs that the rate limiter had already given a start time", async () => {
     const { ground, startNodes, schedule } = await setUpOffice();
     let runs = 0;
@@ -448,4 +479,43 @@ it("the service fails to start with an invalid `perSecond` or `repeat` option", 
     await expect(startNodes(1, { perSecond, run() {} })).rejects.toThrow(
       "has a wrong perSecond",
     );
+});
+
+describe("the job a with the key b/c, and the job a/b with the key c", () => {
+  const [short, long] = [
+    { kind: "a", key: "b/c" },
+    { kind: "a/b", key: "c" },
+  ];
+  async function startOffice(ground, kinds) {
+    const mixins = [jobsMixin({ kinds: kinds.map((kind) => ({ kind, run() {} })) })];
+    const broker = await ground.start([{ name: "office", mixins }], { amqpUrl: false });
+    return async (method, job) => {
+      await broker
+        .getLocalService("office")
+        .transaction(null, (tx) => tx[method]({ ...job, dueAt: "2099-01-01" }));
+      return (await ground.all("office", "jobs"))
+        .map(({ _id, kind }) => `${kind} ${_id}`)
+        .sort();
+    };
+  }
+
+  it("are two jobs, and each is scheduled, moved and cancelled alone", async () => {
+    const change = await startOffice(await libraryGround(defer), ["a", "a/b"]);
+    const both = ["a a\\b/c", "a/b a/b/c"];
+    await change("reschedule", short);
+    for (const method of ["schedule", "reschedule"])
+      for (const job of [long, short]) expect(await change(method, job)).toEqual(both);
+    expect(await change("unschedule", short)).toEqual(["a/b a/b/c"]);
+  });
+
+  it("a job that was stored before the other type was declared keeps its id", async () => {
+    const ground = await libraryGround(defer);
+    await (await startOffice(ground, ["a"]))("schedule", short);
+    const change = await startOffice(ground, ["a", "a/b"]);
+    for (const method of ["schedule", "reschedule"])
+      expect(await change(method, short)).toEqual(["a a/b/c"]);
+    expect(await change("unschedule", long)).toEqual(["a a/b/c"]);
+    await expect(change("schedule", long)).rejects.toMatchObject({ code: 11_000 });
+    expect(await change("unschedule", short)).toEqual([]);
+  });
 });

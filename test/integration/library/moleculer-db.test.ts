@@ -1,5 +1,4 @@
 /** Tests `OutboxAdapter`, the moleculer-db adapter that publishes an event for each change of an entity. */
-import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
 import DbService from "moleculer-db";
 import Type from "typebox";
@@ -47,7 +46,11 @@ async function startProducts(options = {}, adapterOptions = undefined) {
       },
     },
   };
-  const service = await isolate(schema, { mongoUrl: testServers().mongoUrl, ...options });
+  const service = await isolate(schema, {
+    strict: false,
+    mongoUrl: testServers().mongoUrl,
+    ...options,
+  });
   defer(service.stop);
   const events = async () =>
     (await service.published()).map(({ eventType, payload }) => [eventType, payload]);
@@ -220,10 +223,8 @@ it("with the option `dropIn: false`, an update ignores undefined values and coun
   expect(await events()).toHaveLength(2);
 });
 
-it("by default, updates behave as they do with moleculer-db's official MongoDB adapter", async () => {
-  const { adapter, events } = await startProducts();
-  const warn = mock.method(process, "emitWarning", () => {});
-  defer(() => warn.mock.restore());
+it("with `dropIn: true`, updates behave as they do with moleculer-db's official MongoDB adapter", async () => {
+  const { adapter, events } = await startProducts({}, { dropIn: true });
   await adapter.db.collection("products").insertMany([
     { _id: "a", sizes: [1, 2], price: 5 },
     { _id: "b", price: 6 },
@@ -236,7 +237,34 @@ it("by default, updates behave as they do with moleculer-db's official MongoDB a
     price: null,
   });
   expect((await events()).map(([, { _id }]) => _id)).toEqual(["a", "b", "a"]);
-  expect(warn.mock.calls[0].arguments[0]).toContain("dropIn: false");
+});
+
+it("without `dropIn`, an update to undefined is rejected, and changes nothing", async () => {
+  const { adapter } = await startProducts();
+  await adapter.collection.insertOne({ _id: "a", price: 5 });
+  const update = { $set: { price: undefined } };
+  await expect(adapter.updateById("a", update)).rejects.toThrow("dropIn");
+  await expect(adapter.updateMany({}, update)).rejects.toThrow("dropIn");
+  expect(await adapter.updateById("a", { $set: { name: null } })).toEqual({
+    _id: "a",
+    name: null,
+    price: 5,
+  });
+});
+
+it("a search is ordered by relevance, unless it has `sort`", async () => {
+  const { adapter } = await startProducts();
+  await adapter.collection.createIndex({ name: "text" });
+  await adapter.collection.insertMany([
+    { name: "Lamp with a long cable and a switch", price: 1 },
+    { name: "Lamp", price: 2 },
+  ]);
+  const listPrices = async (params) =>
+    (await adapter.find({ search: "lamp", ...params })).map(({ price }) => price);
+  expect([await listPrices(), await listPrices({ sort: "price" })]).toEqual([
+    [2, 1],
+    [1, 2],
+  ]);
 });
 
 it("entity events that no queue is bound for are dropped after an hour, while other events keep waiting", async () => {
@@ -249,6 +277,7 @@ it("entity events that no queue is bound for are dropped after an hour, while ot
         mixins: [DbService, outboxMixin()],
         adapter: new OutboxAdapter(),
         collection: "notes",
+        settings: { excludeFields: [] },
       },
     ],
     { clock: () => new Date(Date.now() + aheadMs) },
@@ -270,13 +299,13 @@ it("entity events that no queue is bound for are dropped after an hour, while ot
   expect(await listWaiting()).toEqual(["note.read"]);
 });
 
-it("passing a URI to the adapter causes a warning that does not reveal the password", () => {
-  const warn = mock.method(process, "emitWarning", () => {});
-  defer(() => warn.mock.restore());
-  new OutboxAdapter("mongodb://me:secret@db.invalid/shop");
-  expect(warn.mock.calls.map((call) => call.arguments[0])).toEqual([
-    expect.stringMatching(/^(?!.*secret).*ignores its URI.*backbone\(\{ database/),
-  ]);
+it("a URI or a misspelt option of the adapter is an error, which does not reveal the password", () => {
+  expect(() => new OutboxAdapter("mongodb://me:secret@db.invalid/shop")).toThrow(
+    /^(?!.*secret).*takes no URI.*backbone\(\{ database/,
+  );
+  expect(() => new OutboxAdapter({ dropin: true })).toThrow(
+    "has dropin, which is no option",
+  );
 });
 
 describe.each([

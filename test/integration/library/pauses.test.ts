@@ -204,7 +204,6 @@ it("a pause applies to all nodes, survives a restart, and also holds an event re
     kind: null,
     pausedBy: "kim",
     resumedAt: null,
-    unableNodes: [],
   });
   await waitFor(() => nodes.every(({ backbone }) => backbone.pauses.find(pause)), {
     message: "both nodes",

@@ -87,7 +87,7 @@ it.each([
 
 it("of 200 concurrent calls that update one counter, only the two with a duplicate key fail", async () => {
   const duplicate = ["duplicate", "countLater"];
-  const programs = buildPrograms("action", 200, ["insert", "countLater"], {
+  const programs = buildPrograms("action", 200, ["insertLater", "countLater"], {
     50: duplicate,
     150: duplicate,
   });
@@ -101,12 +101,6 @@ it("a read outside the transaction sees what the previous handler has written", 
     programs: buildPrograms("handler", 4, ["addMissing"]),
   });
   expect(shop.turns).toHaveLength(1);
-});
-
-it("a call with parameters that can't be restored for a rerun runs only once", async () => {
-  const programs = buildPrograms("action", 1, ["changeBytes"]);
-  programs[0].input.bytes = new Uint8Array(1);
-  expect((await compare({ programs })).answers).toEqual(["failed: 1"]);
 });
 
 it.each([

@@ -1,21 +1,19 @@
 /**
- * Tests what happens after a duplicate key. The transaction's function runs again and may commit, with a warning. An
- * import from an iterator needs `retry: false`, and then fails without storing anything.
+ * Tests what happens after a duplicate key. An event handler, whose awaited inserts are buffered, runs again and may
+ * commit. An import with `retry: false` fails without storing anything.
  */
 import { randomUUID } from "node:crypto";
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
-import { beforeEach, expect, it, jest } from "@jest/globals";
+import { beforeEach, expect, it } from "@jest/globals";
 import { ObjectId } from "mongodb";
-import { outboxMixin } from "#backbone";
-import { isolate } from "#backbone/testing";
 import { testServers } from "#harness/servers";
 import { refreshCatalog } from "../../../mixins/mongo/catalog.ts";
+import { isolateWithHandler } from "../../support/fixtures/in-handler.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const { broker, db, published } = await setUp(async (defer) => {
-  const schema = { name: "shop", mixins: [outboxMixin()] };
-  const service = await isolate(schema, { mongoUrl: testServers().mongoUrl });
+const { broker, db, published, inHandler } = await setUp(async (defer) => {
+  const service = await isolateWithHandler({ mongoUrl: testServers().mongoUrl });
   defer(() => service.stop());
   await service.db.createCollection("log");
   return service;
@@ -50,9 +48,6 @@ async function expectNothingStored(work) {
   await expect(importing).rejects.toMatchObject({ code: 11000 });
   expect(await read()).toEqual(before);
 }
-const insertAll = (rows) => async (tx) => {
-  for await (const row of rows) await rowsCollection(tx).insertOne(row);
-};
 
 /**
  * Runs a find-or-create that loses a race. Its first run calls `create` outside the transaction, as a competitor would,
@@ -60,7 +55,7 @@ const insertAll = (rows) => async (tx) => {
  */
 async function loseRace(create) {
   let runs = 0;
-  const result = await transaction(async (tx) => {
+  const result = await inHandler(async (tx) => {
     if (++runs > 1) return "found";
     await create(db);
     await create(tx);
@@ -134,21 +129,6 @@ it.each([
   });
 });
 
-it("without retry: false, an import from an iterator that meets a duplicate key causes a warning that names the collection but not the key", async () => {
-  using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
-  await transaction(insertAll(EMAILS.map(toPerson).values()));
-  const [[message, options], ...otherWarnings] = warn.mock.calls;
-  expect(message).toContain(`in ${rowsCollection(db).namespace},`);
-  expect(message).not.toContain("taken");
-  expect([options, otherWarnings]).toEqual([{ code: "BACKBONE_FUNCTION_REPEATED" }, []]);
-});
-
-it("an import without a duplicate key causes no warning", async () => {
-  using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
-  await transaction(insertAll(["ada", "ben"].map(toPerson).values()));
-  expect([await rowsCollection(db).countDocuments(), warn.mock.calls]).toEqual([3, []]);
-});
-
 it.each([
   ["an ObjectId", () => new ObjectId()],
   ["a UUID with a prefix", () => `folder_${randomUUID()}`],
@@ -165,9 +145,9 @@ it.each([
   },
 );
 
-it("a transaction that inserts ten random codes commits ten others if one was taken", async () => {
+it("a handler that inserts ten random codes commits ten others if one was taken", async () => {
   let runs = 0;
-  await transaction((tx) => {
+  await inHandler((tx) => {
     const codes = Array.from({ length: 10 }, () => randomUUID());
     if (++runs === 1) codes[5] = "taken";
     return rowsCollection(tx).insertMany(codes.map(toPerson));
@@ -189,7 +169,7 @@ it("a find-or-create with upserts commits after a concurrent insert of the same 
 
 it("concurrent find-or-creates of overlapping lists either commit, or throw the error that their rerun raised", async () => {
   const findOrCreate = (emails) => {
-    const creating = transaction(async (tx) => {
+    const creating = inHandler(async (tx) => {
       for (const email of emails)
         if (!(await rowsCollection(db).findOne({ email })))
           await rowsCollection(tx)
@@ -212,9 +192,9 @@ it("concurrent find-or-creates of overlapping lists either commit, or throw the 
   expect(await rowsCollection(db).countDocuments()).toBe(3 + stored);
 });
 
-it("a transaction that is rerun after a duplicate key commits if it then inserts all rows except the duplicate", async () => {
+it("a handler that is rerun after a duplicate key commits if it then inserts all rows except the duplicate", async () => {
   let runs = 0;
-  await transaction((tx) =>
+  await inHandler((tx) =>
     rowsCollection(tx).insertMany(
       EMAILS.filter((email) => email !== "taken" || ++runs === 1).map(toPerson),
     ),
@@ -222,25 +202,21 @@ it("a transaction that is rerun after a duplicate key commits if it then inserts
   expect([runs, await rowsCollection(db).countDocuments()]).toEqual([2, 4]);
 });
 
-it("a transaction that is rerun after a duplicate key may delete the existing document instead of inserting one", async () => {
+it("a handler that is rerun after a duplicate key may delete the existing document instead of inserting one", async () => {
   let runs = 0;
-  await transaction((tx) =>
+  await inHandler((tx) =>
     rowsCollection(tx)[++runs === 1 ? "insertOne" : "deleteOne"](toPerson("taken")),
   );
   expect(await rowsCollection(db).countDocuments()).toBe(0);
 });
 
-it("a transaction that picks another unique value when rerun commits, and one warning mentions `retry: false`", async () => {
-  using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
+it("a handler that picks another unique value when rerun commits", async () => {
   const codes = ["taken", "free", "taken", "also free"];
   const draw = async (tx) => {
     await tx.collection("log").insertOne({ _id: randomUUID() });
     await rowsCollection(tx).insertOne({ _id: randomUUID(), email: codes.shift() });
   };
-  await transaction(draw);
-  await transaction(draw);
+  await inHandler(draw);
+  await inHandler(draw);
   expect(await rowsCollection(db).countDocuments()).toBe(3);
-  expect(warn.mock.calls).toEqual([
-    [expect.stringContaining("retry: false"), { code: "BACKBONE_FUNCTION_REPEATED" }],
-  ]);
 });

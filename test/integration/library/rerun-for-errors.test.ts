@@ -1,18 +1,16 @@
-/**
- * Tests that a function that runs a second time only to receive an error never commits. Most imports here read their
- * rows from an iterator, so a second run would see fewer rows.
- */
+/** Tests that an event handler gets the error of a buffered insert at its `await`, by running a second time. */
 import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { MongoBulkWriteError, MongoServerError } from "mongodb";
-import { outboxMixin } from "#backbone";
-import { isolate } from "#backbone/testing";
 import { testServers } from "#harness/servers";
+import { isolateWithHandler } from "../../support/fixtures/in-handler.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const notify = jest.fn();
-const { broker, db } = await setUp(async (defer) => {
-  const schema = { name: "shop", mixins: [outboxMixin()], actions: { notify } };
-  const service = await isolate(schema, { mongoUrl: testServers().mongoUrl });
+const { broker, db, inHandler } = await setUp(async (defer) => {
+  const service = await isolateWithHandler(
+    { mongoUrl: testServers().mongoUrl },
+    { notify },
+  );
   defer(() => service.stop());
   await service.db.createCollection("people", {
     validator: { "contact.email": { $ne: "invalid@example.com" } },
@@ -37,9 +35,8 @@ function importPeople(
   finish = () => "imported",
   names = ["ada", "invalid", "cem"],
 ) {
-  const rows = names.values();
-  return transaction(async (tx) => {
-    for (const name of rows) await insert(tx, name);
+  return inHandler(async (tx) => {
+    for (const name of names) await insert(tx, name);
     return finish(tx);
   });
 }
@@ -133,16 +130,16 @@ it("an import that wraps a nested transaction's error fails with the wrapped err
 });
 
 it("an import from an array fails at a duplicate key, even if it catches the error", async () => {
-  const result = transaction(async (tx) => {
+  const result = inHandler(async (tx) => {
     for (const name of ["ada", "taken", "cem"]) await add(tx, name).catch(() => {});
   });
   await expect(result).rejects.toMatchObject({ code: 11000 });
   expect(await countPeople()).toBe(1);
 });
 
-describe("transactions that may be rerun safely", () => {
+describe("handlers that may be rerun safely", () => {
   it("a find-or-create that reads outside its transaction commits after a concurrent insert of the same key", async () => {
-    const result = await transaction(async (tx) => {
+    const result = await inHandler(async (tx) => {
       if (await db.collection("people").findOne(person("ada")))
         return add(tx, "ben").then(() => "found");
       await add(db, "ada");
@@ -151,8 +148,8 @@ describe("transactions that may be rerun safely", () => {
     expect([result, await countPeople()]).toEqual(["found", 3]);
   });
 
-  it("a function that catches a duplicate key error can call an action exactly once, and then throw its own error", async () => {
-    const result = transaction((tx) =>
+  it("a handler that catches a duplicate key error can call an action exactly once, and then throw its own error", async () => {
+    const result = inHandler((tx) =>
       add(tx, "taken").catch(async () => {
         await broker.call("shop.notify");
         throw new Error("This address is taken.");
@@ -162,24 +159,9 @@ describe("transactions that may be rerun safely", () => {
     expect(notify).toHaveBeenCalledTimes(1);
   });
 
-  it("when one of several functions that share a commit fails, the others succeed", async () => {
-    const outcomes = await Promise.allSettled(
-      ["ada", "ben", "taken", "cem"].map((name) =>
-        transaction((tx) => add(tx, name), { group: "all" }),
-      ),
-    );
-    expect(outcomes.map(({ reason }) => reason?.code)).toEqual([
-      undefined,
-      undefined,
-      11000,
-      undefined,
-    ]);
-    expect(await countPeople()).toBe(4);
-  });
-
-  it("a function commits after catching an error that does not abort the transaction", async () => {
+  it("a handler commits after catching an error that does not abort the transaction", async () => {
     const huge = { ...person("ada"), photo: "x".repeat(2 ** 24) };
-    await transaction((tx) =>
+    await inHandler((tx) =>
       tx
         .collection("people")
         .insertMany([huge, person("ben")])
@@ -188,9 +170,9 @@ describe("transactions that may be rerun safely", () => {
     expect(await countPeople()).toBe(2);
   });
 
-  it("a function commits if the error that it catches makes it skip a write that would fail", async () => {
+  it("a handler commits if the error that it catches makes it skip a write that would fail", async () => {
     const huge = { photo: "x".repeat(2 ** 24) };
-    await transaction(async (tx) => {
+    await inHandler(async (tx) => {
       try {
         await tx.collection("log").insertMany([huge]);
         await tx.collection("people").updateOne({}, { $inc: { contact: 1 } });
@@ -202,11 +184,13 @@ describe("transactions that may be rerun safely", () => {
   });
 
   // This test must be the last, because it makes the service stop deferring inserts.
-  it("a function that uses tx.session after an insert commits", async () => {
-    await transaction(async (tx) => {
+  it("a handler that uses tx.session after an insert commits, with a warning", async () => {
+    using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
+    await inHandler(async (tx) => {
       await add(tx, "ada");
       await db.collection("people").insertOne(person("ben"), { session: tx.session });
     });
     expect(await countPeople()).toBe(3);
+    expect(warn.mock.calls[0][0]).toContain("take tx.session before the first insert");
   });
 });

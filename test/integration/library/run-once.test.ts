@@ -18,7 +18,11 @@ async function startShop(options = {}) {
     actions: { run: (ctx) => work(ctx) },
     consumes: { "file.uploaded": () => transaction(async () => {}, NO_RETRY) },
   };
-  const shop = await isolate(schema, { mongoUrl: testServers().mongoUrl, ...options });
+  const shop = await isolate(schema, {
+    strict: false,
+    mongoUrl: testServers().mongoUrl,
+    ...options,
+  });
   defer(shop.stop);
   await shop.db.createCollection("people");
   const service = shop.broker.getLocalService("shop");
@@ -32,7 +36,7 @@ async function startShop(options = {}) {
   return { ...shop, transaction, callWithKey, listIds };
 }
 
-it.each([{}, { strict: true }, { strict: true, restoreInput: false }])(
+it.each([{}, { strict: true }])(
   "a streamed import with `retry: false` stores every row, and its idempotency key prevents a second import: %j",
   async (options) => {
     const { transaction, callWithKey, listIds, published, db } = await startShop(options);
@@ -153,18 +157,12 @@ it("`retry: false` is rejected for a grouped or nested transaction and inside a 
 });
 
 it.each([
-  ["a retry that is no boolean", { retry: 0 }, () => {}, "write retry: false"],
-  ["tx.session after an insert", {}, (tx) => tx.session, "pass { retry: false }"],
-])(
-  "%s causes one warning that says how to fix it",
-  async (_, options, finish, remedy) => {
-    const { transaction, listIds } = await startShop();
-    using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
-    for (const id of ["ada", "ben"])
-      await transaction((tx) => add(tx, id).then(() => void finish(tx)), options);
-    expect(warn.mock.calls.map(([text]) => text)).toEqual([
-      expect.stringContaining(remedy),
-    ]);
-    expect(await listIds()).toEqual(["ada", "ben"]);
-  },
-);
+  [{ retry: 0 }, "write retry: false"],
+  [{ retries: false }, "has retries, which is no option"],
+  [{ preload: { people: "ada" } }, "give it a group"],
+])("the options %j are rejected before the function runs", async (options, remedy) => {
+  const { transaction } = await startShop();
+  const work = jest.fn();
+  await expect(transaction(work, options)).rejects.toThrow(remedy);
+  expect(work).not.toHaveBeenCalled();
+});

@@ -6,7 +6,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { checkHealth } from "#backbone/operations";
-import { RateGate } from "#backbone/support";
 import { withFailCommand } from "#harness/fail-point";
 import { testServers } from "#harness/servers";
 import { waitFor } from "#harness/waits";
@@ -34,8 +33,6 @@ it("every node's health check reports stalled processing with its cause until it
   const slow = Promise.withResolvers();
   defer(() => slow.resolve());
   const fail = () => Promise.reject(new Error("no"));
-  const gate = new RateGate(ground.client.db(ground.options.database("limited")), "x", 0);
-  await gate.pause(600_000);
   const shop = await ground.start(
     [
       { name: "orders", mixins: [outboxMixin()] },
@@ -74,7 +71,6 @@ it("every node's health check reports stalled processing with its cause until it
       // `metered` hits the outage again and again. `rare` has hit it once, and then waits for its rate limit.
       worker("metered", { perSecond: 10, run: (_, { call }) => call("stock.count") }),
       worker("rare", { perSecond: 1 / 600, run: (_, { call }) => call("stock.count") }),
-      worker("limited", {}, () => [{ concurrency: 1, lanes: { mail: 1 }, gate }]),
     ],
     {
       ...SHORT_LEASE,
@@ -117,7 +113,6 @@ it("every node's health check reports stalled processing with its cause until it
     await runTwice(shop, service, print(undefined));
   for (const service of ["metered", "rare"])
     await runTwice(shop, service, print(undefined));
-  await runTwice(shop, "limited", print("mail"));
   await runTwice(writer, "printing", print(undefined));
   await runTwice(shop, "failing", print(undefined));
   await ground.client

@@ -1,5 +1,5 @@
 /** Tests the option `strict`, which runs every transaction's function twice. */
-import { describe, expect, it, jest } from "@jest/globals";
+import { expect, it } from "@jest/globals";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
 import { testServers } from "#harness/servers";
@@ -48,54 +48,36 @@ it("strict mode reruns each transaction function, so side effects outside the tr
     expect(mails.filter((mail) => mail === name).length).toBeGreaterThan(1);
 });
 
-it("strict mode is off by default", async () => {
-  const { mails } = await start(undefined);
-  // "committing" is left out. It runs twice even without strict mode, because it uses the session after a deferred
-  // insert.
-  expect(mails.filter((name) => name !== "committing")).toEqual([
-    "action",
-    "group",
-    "handler",
-    "job",
-  ]);
+it("`isolate` is strict by default, and runs each function once with strict: false", async () => {
+  expect((await start(undefined)).mails.length).toBeGreaterThanOrEqual(
+    2 * ENTRY_POINTS.length,
+  );
+  expect((await start(false)).mails).toEqual(ENTRY_POINTS);
 });
 
-describe("with restoreInput: false", () => {
-  const startShop = async (strict) => {
-    const actions = {
-      run(ctx) {
-        return this.transaction(ctx, (tx) => ctx.params.work(ctx, tx));
-      },
-      note: (ctx) => ctx.meta.trail.push("noted"),
-    };
-    const schema = { name: "shop", mixins: [outboxMixin()], actions };
-    const shop = await isolate(schema, { mongoUrl, strict, restoreInput: false });
-    deferInTest(() => shop.stop());
-    const run = (row, work) =>
-      shop.call("shop.run", { row, work }, { meta: { trail: [] } });
-    return { run, rows: shop.db.collection("rows") };
+it("strict mode rejects a function that changes its input, except for a generated `_id` or a value cached in `ctx.locals`", async () => {
+  const actions = {
+    run(ctx) {
+      return this.transaction(ctx, (tx) => ctx.params.work(ctx, tx));
+    },
+    note: (ctx) => ctx.meta.trail.push("noted"),
   };
-
-  it("strict mode rejects a function that changes its input, except for a generated `_id` or a value cached in `ctx.locals`", async () => {
-    const { run, rows } = await startShop(true);
-    const store = async (ctx, tx) => {
-      ctx.locals.clerk ??= await ctx.call("shop.note");
-      await tx.collection("rows").insertOne(ctx.params.row);
-    };
-    await run({ amount: 7 }, store);
-    const converting = run({ amount: 8 }, async (ctx, tx) => {
-      await store(ctx, tx);
-      ctx.params.row.amount *= 100;
-    });
-    await expect(converting).rejects.toThrow("in shop.run changes ctx.params.row.amount");
-    expect(await rows.distinct("amount")).toEqual([7]);
+  const shop = await isolate(
+    { name: "shop", mixins: [outboxMixin()], actions },
+    { mongoUrl },
+  );
+  deferInTest(() => shop.stop());
+  const run = (row, work) =>
+    shop.call("shop.run", { row, work }, { meta: { trail: [] } });
+  const store = async (ctx, tx) => {
+    ctx.locals.clerk ??= await ctx.call("shop.note");
+    await tx.collection("rows").insertOne(ctx.params.row);
+  };
+  await run({ amount: 7 }, store);
+  const converting = run({ amount: 8 }, async (ctx, tx) => {
+    await store(ctx, tx);
+    ctx.params.row.amount *= 100;
   });
-
-  it("the library does not inspect the call's input unless strict mode is on", async () => {
-    const { run } = await startShop(false);
-    const get = jest.fn();
-    const row = Object.defineProperty({}, "amount", { get, enumerable: true });
-    await run(row, (_, tx) => tx.collection("rows").findOne({}));
-    expect(get).not.toHaveBeenCalled();
-  });
+  await expect(converting).rejects.toThrow("ctx.params.row has changed");
+  expect(await shop.db.collection("rows").distinct("amount")).toEqual([7]);
 });

@@ -3,7 +3,7 @@
  * the diagnostics at startup.
  */
 import { describe, expect, it } from "@jest/globals";
-import { Long, ObjectId } from "mongodb";
+import { Decimal128, Long, ObjectId } from "mongodb";
 import Type from "typebox";
 import { backbone, consumerMixin, outboxMixin } from "#backbone";
 import { defineContract, olderVersion, versionedEvent } from "#backbone/contracts";
@@ -53,6 +53,11 @@ it.each([
   ["a Set as 0", { v: [new Set(["lamp"])] }],
   ["an Error as v", { v: new Error("Lost.") }],
   ["a bigint as v", { v: 1n }],
+  ["a Long as v", { v: Long.fromString("9007199254740993") }],
+  ["NaN as v", { v: Number.NaN }],
+  ["Infinity as 0", { v: [Number.POSITIVE_INFINITY] }],
+  ["Invalid Date as v", { v: new Date("soon") }],
+  ["has aggregateID, which is no option", {}, { aggregateID: "7" }],
   ["an iterator as v", { v: new Map().keys() }],
   ["must be an object", new ObjectId()],
   ["more than 36864 bytes", {}, { aggregateId: "7".repeat(70_000) }],
@@ -73,7 +78,7 @@ it("publish accepts values that have a usable JSON form, and normalises their me
     *[Symbol.iterator]() {}
   }
   const payload = {
-    unknown: [Number.NaN, Number.POSITIVE_INFINITY, new Date("soon")],
+    price: Decimal128.fromString("1.10"),
     empty: [new Set(), new Map(), new Headers()],
     error: Object.assign(new Error("Declined."), { code: "DECLINED" }),
     page: new Page(),
@@ -83,7 +88,7 @@ it("publish accepts values that have a usable JSON form, and normalises their me
   const eventId = await transact((tx) => tx.publish("probe.sent", payload, options));
   const event = await waitFor(() => arrived.get(eventId), { message: "the event" });
   expect(event.payload).toEqual({
-    unknown: [null, null, null],
+    price: { $numberDecimal: "1.10" },
     empty: [{}, {}, {}],
     error: { code: "DECLINED" },
     page: { next: "b" },
@@ -139,6 +144,14 @@ it("an outbox row with an oversized header is marked as failed, and later rows a
 
 it("a mixin's handlers receive their events, unless the service overrides them", async () => {
   expect((await send({}, "user.deleted")).eventType).toBe("user.deleted");
+});
+
+it("two mixins with a handler for one event type are an error, unless the service has its own", () => {
+  const mixins = [consumerMixin(), ...[1, 2].map(() => ({ consumes: { "a.b"() {} } }))];
+  const create = (consumes) => () =>
+    ground.create().createService({ name: "twice", mixins, consumes });
+  expect(create({})).toThrow("Two mixins of twice consume a.b");
+  expect(create({ "a.b"() {} })).not.toThrow();
 });
 
 it("a `handleAll` handler gets the events of one aggregate in one call", async () => {
@@ -202,11 +215,22 @@ describe("startup diagnostics", () => {
     );
   });
 
-  it("logs a message if a service that is configured for in-order handling does not exist", async () => {
-    const { broker, logs } = create(ground, { ordered: ["v2.shipping"], relay: false });
-    broker.createService(shipping({ version: 2 }));
+  it.each(["v2.shipping", "shiping", "Shipping"])(
+    "the start fails if `ordered` has %s for the consumer shipping",
+    async (name) => {
+      const { broker } = create(ground, { ordered: [name], relay: false });
+      broker.createService(shipping({ version: 2 }));
+      await expect(broker.start()).rejects.toThrow(
+        `ordered names ${name}, but this node's consumer is called shipping`,
+      );
+    },
+  );
+
+  it("another unknown name in `ordered` is only logged, because it may be a service of another node", async () => {
+    const { broker, logs } = create(ground, { ordered: ["ledger"], relay: false });
+    broker.createService(shipping());
     await broker.start();
-    expect(logs.join()).toMatch(/ordered names v2.shipping.*name one of shipping/);
+    expect(logs.join()).toContain("ordered names ledger");
   });
 
   it("logs that the vhost does not exist", async () => {

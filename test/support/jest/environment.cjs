@@ -22,7 +22,6 @@ module.exports = class NativeEnvironment extends TestEnvironment {
 
   async setup() {
     await super.setup();
-    await import("../undefined-filters.ts");
     this.handleTestEvent = (await import("../server-errors.ts")).failOnServerErrors;
   }
 

@@ -5,7 +5,7 @@
 import { expect } from "@jest/globals";
 import { ACCIDENTS } from "./generate.ts";
 
-const FAILING_STEPS = [...ACCIDENTS, "changeBytes", "callAfterFailure"];
+const FAILING_STEPS = [...ACCIDENTS, "callAfterFailure"];
 const INSERTING_STEPS = "insert insertLater nest nestOwnContext nestStore compare".split(
   " ",
 );

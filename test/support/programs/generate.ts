@@ -112,12 +112,12 @@ const callingCrowd = fc
 
 /**
  * A crowd whose functions take their steps from an iterator. After a failure, a second run must not commit the
- * remaining steps. Duplicate keys are not injected, because a second run may commit after one.
+ * remaining steps.
  */
 const importingCrowd = crowd(
   "action",
   steps(["insert", "insert", "insertLater", "read", "publish", "nest"]),
-  ["throw", "throwInside", "badUpdate", "strayRead", "lockInBranches"],
+  ["duplicate", "throw", "throwInside", "badUpdate", "strayRead", "lockInBranches"],
 ).map((generatedCrowd) => ({
   ...generatedCrowd,
   isIterator: true,
@@ -127,7 +127,7 @@ const importingCrowd = crowd(
 /** A large crowd of calls that only write, so that they can share their commits. */
 const rushCrowd = crowd(
   "action",
-  steps(["insert", "publish", "changeInput"]).map((stepNames) => [
+  steps(["insertLater", "publish", "changeInput"]).map((stepNames) => [
     ...new Set(stepNames),
     "countLater",
   ]),

@@ -1,4 +1,5 @@
 /** An installation that runs generated programs, and returns all data that they have stored. */
+import { createRequire } from "node:module";
 import { Mongoose } from "mongoose";
 import { backbone, consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { DEADLINE_MS, waitFor } from "#harness/waits";
@@ -7,6 +8,11 @@ import { JOBS } from "../../../mixins/outbox/job-row.ts";
 import { libraryGround } from "../../integration/library/ground.ts";
 import { findTenant } from "./expected.ts";
 import { STEPS, tenants } from "./steps.ts";
+
+// The test files of a worker share their modules, and the brokers of other files would refuse to start with Mongoose
+// loaded.
+const require = createRequire(import.meta.url);
+delete require.cache[require.resolve("mongoose/lib/mongoose.js")];
 
 const SERVICES = ["shop", "queue", "other"];
 const DATA_COLLECTIONS = [
@@ -73,6 +79,8 @@ export async function openStage(defer, plain) {
       let ids = 0;
       const run = {
         ...stepContext,
+        // The library gives each run of a handler or a job its own data, but an action must not change its parameters.
+        input: ctx ? structuredClone(input) : input,
         tx,
         ended,
         outside: getDatabase(service.name),
@@ -115,9 +123,9 @@ export async function openStage(defer, plain) {
       async playAll(ctx) {
         const call = (...args) => ctx.call(...args);
         const answers = [];
+        const inputs = ctx.params.inputs.values();
         const work = async () => {
-          while (ctx.params.inputs.length > 0) {
-            const input = ctx.params.inputs.shift();
+          for (const input of inputs) {
             const running = this.transaction(ctx, prepare(this, { input, ctx, call }));
             answers.push([input.owner, await running.catch(describeFailure)]);
           }

@@ -53,7 +53,7 @@ export const STEPS = {
     log({ amount: input.amount });
     log([input.amount, input.lines.shift() ?? null, meta?.aggregateVersion ?? null]);
   },
-  /** Changes the input after a timer, which the library can't observe. */
+  /** Changes the input after a timer. */
   changeInputLater: (run) => sleep(1).then(() => STEPS.changeInput(run)),
   changeInputBesideCall: (run) =>
     Promise.all([
@@ -163,12 +163,6 @@ export const STEPS = {
   async addMissing({ tx, input: { crowd }, newId }) {
     if (!(await tx.db.collection("turns").findOne({ crowd })))
       await tx.collection("turns").insertOne({ _id: newId(), crowd });
-  },
-  async changeBytes(run) {
-    const code = ++run.input.bytes[0];
-    await STEPS.duplicate(run).catch(() =>
-      Promise.reject(Object.assign(new Error("Taken."), { code })),
-    );
   },
   callWriter: ({ call, owner }) => call("other.write", { owner }),
   /** Counts the function's runs outside the transaction, so that no rollback undoes the count. */

@@ -1,9 +1,9 @@
 /** Tests how search splits text into words in many scripts, and how it matches typos and compounds. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
+import { computeEditDistance } from "#backbone/basics";
 import { fold } from "#shared/text/fold";
 import {
-  computeEditDistance,
   getMinSharedTrigrams,
   isAlphabetic,
   isCompoundPart,
