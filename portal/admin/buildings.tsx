@@ -1,4 +1,5 @@
 import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
 import { api, type Building } from "../api/api.ts";
 import { useAllPages } from "../api/hooks.ts";
 import { type Column, DataTable } from "../data-table/data-table.tsx";
@@ -6,14 +7,15 @@ import { texts } from "../language/texts.ts";
 import { t as people } from "../people/words.ts";
 import { inBuilding } from "../shell/address.ts";
 import { isAdmin, usePerson } from "../shell/person.ts";
-import { ActionButton } from "../ui/button.tsx";
+import { DialogButton } from "../ui/dialog.tsx";
 import { EmptyState } from "../ui/loaded.tsx";
 import { Heading, Page, Row, Rows } from "../ui/page.tsx";
 
 const t = texts("admin");
 
 export default function Buildings(): VNode {
-  const { me, buildings } = usePerson();
+  const { me, buildings: allBuildings } = usePerson();
+  const buildings = allBuildings.filter(({ retiredAt }) => !retiredAt);
   const columns: Column<Building>[] = [
     {
       id: "name",
@@ -60,10 +62,13 @@ export default function Buildings(): VNode {
 
 function RemovedBuildings(): VNode | null {
   const { me } = usePerson();
+  const { route } = useLocation();
   const removedBuildings = useAllPages("/buildings", { query: { retired: true } }).data;
   if (!removedBuildings?.length) return null;
-  const restore = (id: string): Promise<unknown> =>
-    api.post("/buildings/{id}/restore", { path: { id } });
+  async function restore(id: string): Promise<void> {
+    await api.post("/buildings/{id}/restore", { path: { id } });
+    route(inBuilding(id, "/app/people/import"));
+  }
   return (
     <>
       <Heading text={people.removed} />
@@ -71,12 +76,16 @@ function RemovedBuildings(): VNode | null {
         {removedBuildings.map(({ id, name, address }) => (
           <Row
             key={id}
-            title={name}
+            title={<a href={inBuilding(id, "/app/buildings")}>{name}</a>}
             aside={
               isAdmin(me) && (
-                <ActionButton class="btn-sm" onClick={() => restore(id)}>
-                  {people.restore}
-                </ActionButton>
+                <DialogButton
+                  class="btn-sm"
+                  title={people.restore}
+                  onSubmit={() => restore(id)}
+                >
+                  <p>{people.restoreBuildingHelp}</p>
+                </DialogButton>
               )
             }
           >

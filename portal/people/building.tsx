@@ -35,6 +35,10 @@ export default function BuildingView({ id }: { id?: string }): VNode {
   });
   const details = buildingQuery.data;
   const canEdit = details && !details.retiredAt && manages(me, details.id);
+  const managesRemovedBuilding = me.roles.some(
+    ({ role, buildingId }) =>
+      role === "manager" && !buildings.some((own) => own.id === buildingId),
+  );
   return (
     <Page
       title={details?.name ?? t.building}
@@ -60,6 +64,11 @@ export default function BuildingView({ id }: { id?: string }): VNode {
           <CorrectTimeZone building={details} />
           {isAdmin(me) && <RemoveBuilding id={details.id} />}
         </div>
+      )}
+      {managesRemovedBuilding && (
+        <p>
+          <a href="/app/admin/buildings">{t.removedBuildings}</a>
+        </p>
       )}
       <OwnFlats />
       {isResident && <a href="/app/join">{t.anotherFlat}</a>}

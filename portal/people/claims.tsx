@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import { useList } from "../api/hooks.ts";
+import { useAllPages, useList } from "../api/hooks.ts";
 import { formatTimeAgo } from "../language/format.ts";
 import { useBuilding } from "../shell/person.ts";
 import { PagedList } from "../ui/loaded.tsx";
@@ -10,9 +10,24 @@ import { relations, t } from "./words.ts";
 export default function Claims(): VNode {
   const buildingId = useBuilding().id;
   const claims = useList("/residencies", { query: { buildingId, status: "pending" } });
+  const partnerRequests =
+    useAllPages("/residencies", { query: { buildingId, withPartnerRequest: true } })
+      .data ?? [];
   return (
     <PeoplePage>
-      <PagedList query={claims} empty={t.noClaims}>
+      {partnerRequests.length > 0 && (
+        <Rows>
+          {partnerRequests.map(({ id, claimant, unitName, partnerRequest }) => (
+            <Row key={id} title={partnerRequest?.name} href={`/app/residencies/${id}`}>
+              {unitName} · {t.askedBy({ name: claimant?.displayName ?? t.nameless })}
+            </Row>
+          ))}
+        </Rows>
+      )}
+      <PagedList
+        query={claims}
+        empty={partnerRequests.length > 0 ? t.noOtherClaims : t.noClaims}
+      >
         {(items) => (
           <Rows>
             {items.map(({ id, claimant, unitName, relation, createdAt }) => (

@@ -10,9 +10,9 @@ import { installed } from "../shell/services.ts";
 import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Heading, Page, Row, Rows } from "../ui/page.tsx";
 import { errorMessages } from "../ui/words.ts";
+import { OpenCodes, PrintCodes } from "./codes.tsx";
 import { EditFlat, fromHundredths } from "./flat-forms.tsx";
 import { type FlatIds, FlatRecords } from "./flat-records.tsx";
-import { PrintCodes } from "./joining.tsx";
 import { LostPayers } from "./lost-payers.tsx";
 import { describeStay, StatusBadge } from "./parts.tsx";
 import { AddPerson, PersonRow } from "./person.tsx";
@@ -71,6 +71,7 @@ export default function Flat({ buildingId, unitId }: FlatIds): VNode {
                         <PersonRow
                           key={person.residencyId ?? person.contactId}
                           person={person}
+                          flat={flat}
                         />
                       ))}
                     </Rows>
@@ -78,6 +79,7 @@ export default function Flat({ buildingId, unitId }: FlatIds): VNode {
                     <EmptyState>{t.nobody}</EmptyState>
                   )}
                   <ClaimsAndFormerResidents {...flatIds} />
+                  {flat && <OpenCodes flat={flat} />}
                 </div>
                 <div>
                   <FlatRecords {...flatIds} />

@@ -10,9 +10,10 @@ import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { ActionSelect } from "../ui/choice.tsx";
 import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
+import { PrintCodes, PrintPersonalCodes } from "./codes.tsx";
 import { AddFlat, EnterAreas, fromHundredths } from "./flat-forms.tsx";
 import { type Households, loadHouseholds, useFlatRows } from "./households.ts";
-import { InviteAll, PrintCodes } from "./joining.tsx";
+import { InviteAll } from "./joining.tsx";
 import { LostPayers } from "./lost-payers.tsx";
 import {
   flatHref,
@@ -56,6 +57,9 @@ export default function Flats(): VNode {
               : t.codesHelp
           }
         />
+      )}
+      {totals && totals.invited + totals.toInvite + totals.withoutEmail > 0 && (
+        <PrintPersonalCodes buildingId={id} />
       )}
       <a
         class={`btn btn-${totals?.units === 0 ? "primary" : "secondary"}`}

@@ -1,9 +1,8 @@
-/** The two ways to bring a building's residents into the portal: emailed invitations and printed join codes. */
+/** Invites all of a building's listed people by e-mail. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { api, download, type ResponseBody } from "../api/api.ts";
+import { api, type ResponseBody } from "../api/api.ts";
 import { runUserAction } from "../api/idempotency-keys.ts";
-import type { Language } from "../language/language.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { CheckField } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
@@ -57,32 +56,6 @@ export function InviteAll({
       {progress && progress.total > 0 && (
         <Progress text={t.sent({ count: progress.sentCount })} {...progress} />
       )}
-    </DialogButton>
-  );
-}
-
-export function PrintCodes(props: {
-  buildingId: string;
-  unitIds?: string[];
-  help: string;
-}): VNode {
-  const { buildingId: id, unitIds } = props;
-  const print = ({ text }: FormValues): Promise<void> =>
-    download(t.codesFile, "post", "/buildings/{id}/code-sheet", {
-      path: { id },
-      body: {
-        language: text("language") as Language,
-        unitIds,
-      },
-    });
-  return (
-    <DialogButton
-      title={unitIds?.length === 1 ? t.printCode : t.printCodes}
-      submit={t.savePdf}
-      onSubmit={print}
-    >
-      <p>{props.help}</p>
-      <LanguageField />
     </DialogButton>
   );
 }

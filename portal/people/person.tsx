@@ -6,10 +6,11 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { nameKey } from "#shared/text/name-key";
-import { api } from "../api/api.ts";
+import { api, type Household } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { formatDay } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
+import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
@@ -18,7 +19,9 @@ import type { FormValues } from "../ui/form.tsx";
 import { Row } from "../ui/page.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
+import { mayJoin, PrintPersonalCodes } from "./codes.tsx";
 import { explain } from "./explain.ts";
+import { MergeEntries } from "./merge.tsx";
 import {
   describeStay,
   FirstDayField,
@@ -117,7 +120,13 @@ export const AddPerson = ({ unitId: id }: { unitId: string }): VNode => (
   </DialogButton>
 );
 
-export function PersonRow({ person }: { person: Occupant }): VNode {
+export function PersonRow({
+  person,
+  flat,
+}: {
+  person: Occupant;
+  flat: Household;
+}): VNode {
   const { residencyId, contactId, email, phone, invitedAt, status, loginDeletedAt } =
     person;
   return (
@@ -146,7 +155,9 @@ export function PersonRow({ person }: { person: Occupant }): VNode {
       {status === "invited" && invitedAt && (
         <div>{t.invitedOn({ day: formatDay(invitedAt) })}</div>
       )}
-      {!residencyId && contactId && <ContactButtons person={person} id={contactId} />}
+      {!residencyId && contactId && (
+        <ContactButtons person={person} flat={flat} id={contactId} />
+      )}
     </Row>
   );
 }
@@ -158,7 +169,16 @@ const mayBeInvited = ({ email, status, invitedAt }: Occupant): boolean =>
   status !== "left" &&
   (invitedAt === null || Date.parse(invitedAt) + REINVITE_AFTER_MS < Date.now());
 
-function ContactButtons({ person, id }: { person: Occupant; id: string }): VNode {
+function ContactButtons({
+  person,
+  flat,
+  id,
+}: {
+  person: Occupant;
+  flat: Household;
+  id: string;
+}): VNode {
+  const building = useBuilding();
   const path = { id };
   async function invite(): Promise<void> {
     await api.post("/contacts/{id}/invite", { path, body: {} });
@@ -176,6 +196,7 @@ function ContactButtons({ person, id }: { person: Occupant; id: string }): VNode
           {person.invitedAt ? t.inviteAgain : t.invite}
         </ActionButton>
       )}
+      {mayJoin(person) && <PrintPersonalCodes buildingId={building.id} contactId={id} />}
       <DialogButton
         class="btn-sm"
         title={common.edit}
@@ -209,9 +230,10 @@ function ContactButtons({ person, id }: { person: Occupant; id: string }): VNode
       >
         <LastDayField initial={person.to} />
       </DialogButton>
+      {mayJoin(person) && <MergeEntries flat={flat} person={person} />}
       <DialogButton
         class="btn-sm"
-        title={common.remove}
+        title={person.status === "invited" ? t.withdrawAndRemove : common.remove}
         kind="danger"
         onSubmit={() => api.delete("/contacts/{id}", { path })}
       >

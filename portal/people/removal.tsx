@@ -124,9 +124,19 @@ const RemovalPreview = ({
   id: string;
 }): VNode => (
   <WhenLoaded query={useApi(`/${collection}/{id}/retirement-preview`, { path: { id } })}>
-    {({ affected, openTickets }) => (
+    {({ affected, openTickets, openDangers }) => (
       <div class="mb-3">
         <input type="hidden" name="affected" value={JSON.stringify(affected)} />
+        {openDangers.length > 0 && (
+          <div class="alert alert-danger">
+            {t.openDangers}
+            <ul class="mb-0">
+              {openDangers.map((danger) => (
+                <li key={danger.id}>{danger.title}</li>
+              ))}
+            </ul>
+          </div>
+        )}
         <FactList
           facts={[
             [t.losingAccess, affected.residents || undefined],

@@ -16,6 +16,7 @@ import { DialogButton } from "../ui/dialog.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, FactList, Page, Row, Rows } from "../ui/page.tsx";
 import { MoveOut, ResidencyActions } from "./decisions.tsx";
+import { PartnerRequest } from "./partner.tsx";
 import { describeStay, flatHref, getOccupantName, StatusBadge } from "./parts.tsx";
 import { relations, statusHints, t } from "./words.ts";
 
@@ -76,6 +77,7 @@ export default function ResidencyView({ id }: { id: string }): VNode {
                 )}
               </div>
             </Card>
+            <PartnerRequest residency={residency} isManager={isManager} />
             {isManager && residency.status === "pending" && (
               <ListedOccupants residency={residency} />
             )}

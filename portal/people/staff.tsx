@@ -89,7 +89,10 @@ function MemberRow({
 
 function Invitations({ id }: { id: string }): VNode | null {
   const { me } = usePerson();
-  const invitations = useList("/buildings/{id}/staff-invitations", { path: { id } });
+  const invitations = useList("/buildings/{id}/staff-invitations", {
+    path: { id },
+    query: { withLapsed: true },
+  });
   const withdraw = (invitationId: string): Promise<unknown> =>
     api.delete("/buildings/{id}/staff-invitations/{invitationId}", {
       path: { id, invitationId },
@@ -114,6 +117,7 @@ function Invitations({ id }: { id: string }): VNode | null {
                 }
               >
                 {roles[invite.role]} · {t.invitedOn({ day: formatDay(invite.sentAt) })}
+                {invite.isLapsed && <div class="fw-semibold">{t.invitationLapsed}</div>}
               </Row>
             ))}
           </Rows>

@@ -34,7 +34,8 @@ export function SetupPrompt(): VNode | null {
     { enabled: isManager && storedFlag === null },
   );
   const isUnfinished = storedFlag ? storedFlag === "1" : flats.data?.items.length === 0;
-  if (!building || !isManager || isHidden || !isUnfinished) return null;
+  if (!building || building.retiredAt || !isManager || isHidden || !isUnfinished)
+    return null;
   const hide = (): void => {
     rememberSetup(building.id, false);
     setHidden(true);

@@ -6,9 +6,10 @@ import type { Loadable } from "../api/hooks.ts";
 import { groupInFours } from "../invoices/parts.tsx";
 import { texts } from "../language/texts.ts";
 import { NewPlan } from "../money/fees/plan-forms.tsx";
+import { PrintCodes, PrintPersonalCodes } from "../people/codes.tsx";
 import { AddFlat } from "../people/flat-forms.tsx";
 import { InviteStaff } from "../people/invite-staff.tsx";
-import { InviteAll, PrintCodes } from "../people/joining.tsx";
+import { InviteAll } from "../people/joining.tsx";
 import { t as people } from "../people/words.ts";
 import { isAdmin, useBuilding, usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
@@ -135,7 +136,12 @@ const describeFees = ({ plans, settings: { currency } }: BillingData): Step => (
 
 function describeInvitations({ totals }: Progress, buildingId: string): Step {
   const { invited, joined, toInvite, units, withoutEmail } = totals;
-  const printCodes = <PrintCodes buildingId={buildingId} help={people.codesHelp} />;
+  const printCodes =
+    withoutEmail > 0 ? (
+      <PrintPersonalCodes buildingId={buildingId} />
+    ) : (
+      <PrintCodes buildingId={buildingId} help={people.codesHelp} />
+    );
   return {
     name: "invitations",
     result:

@@ -9,6 +9,8 @@ import type { Match } from "./match.ts";
 import {
   buildPerson,
   getRememberedBuilding,
+  isAdmin,
+  manages,
   type Person,
   rememberBuilding,
   worksIn,
@@ -29,15 +31,39 @@ function useRecordBuilding(viewMatch: Match | undefined): string | undefined {
   return (recordRoute && data?.buildingId) ?? viewMatch?.params.buildingId;
 }
 
+/**
+ * Loads the removed building that a manager has opened, or the only building that they have left. Removed buildings are
+ * not among the user's own, so that they stay out of the daily work.
+ */
+function useRemovedBuilding(
+  me: User,
+  ownBuildings: Building[],
+  openedId: string | undefined,
+): { removed: Building[]; isLoading: boolean } {
+  const managedId = me.roles.find(({ role }) => role === "manager")?.buildingId;
+  const id =
+    openedId ?? (ownBuildings.length === 0 && !isAdmin(me) ? managedId : undefined) ?? "";
+  const enabled =
+    id !== "" && manages(me, id) && !ownBuildings.some((own) => own.id === id);
+  const { data, isLoading } = useApi("/buildings/{id}", { path: { id } }, { enabled });
+  return { removed: enabled && data ? [data] : [], isLoading };
+}
+
 export function useCurrentPerson(
   me: User,
-  buildings: Building[],
+  ownBuildings: Building[],
   viewMatch: Match | undefined,
 ): Person {
   const [urlBuildingId, setUrlBuildingId] = useUrlBuilding();
   const [rememberedId] = useState(getRememberedBuilding);
   const [chosenId, setChosenId] = useState<string>();
   const recordBuildingId = useRecordBuilding(viewMatch);
+  const { removed, isLoading } = useRemovedBuilding(
+    me,
+    ownBuildings,
+    recordBuildingId ?? urlBuildingId,
+  );
+  const buildings = [...ownBuildings, ...removed];
   const isOwnBuilding = (id: unknown): boolean =>
     buildings.some((building) => building.id === id);
   const usesUrlBuilding =
@@ -59,7 +85,7 @@ export function useCurrentPerson(
   const keepsUrl =
     urlBuildingId !== undefined &&
     !isOwnBuilding(urlBuildingId) &&
-    (viewMatch?.view.needsBuilding || urlBuildingId === chosenId);
+    (isLoading || viewMatch?.view.needsBuilding || urlBuildingId === chosenId);
   useLayoutEffect(() => {
     if (!usesUrlBuilding || keepsUrl) return;
     if (shownId) rememberBuilding(shownId);

@@ -105,6 +105,11 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
           <main id="content" class="px-3 pt-3 px-lg-4 pt-lg-4">
             <ServerNotice />
             <PrintHeader />
+            {person.building?.retiredAt && (
+              <p class="alert alert-warning d-print-none">
+                {t.removedBuilding({ name: person.building.name })}
+              </p>
+            )}
             {isViewUseless ? (
               <Page title={t.welcome}>{notice}</Page>
             ) : (

@@ -153,7 +153,9 @@ function Summary({ start }: { start: Start }): VNode {
           )}
         </div>
       </div>
-      {!building && !isProvider && <FirstSteps />}
+      {!building &&
+        !isProvider &&
+        !start.claims.some(({ status }) => status === "upcoming") && <FirstSteps />}
     </>
   );
 }

@@ -24,6 +24,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "Only staff take a danger off the desk": [],
   "Access to a ticket ends with its reason": [],
   // Residents and codes
+  "A retired building has no staff or providers": [],
   "A unit's code only makes a claim after a move-out or a sale": [],
   // Sales and imports of people
   // Jobs

@@ -82,6 +82,8 @@ export const events = {
   // it sends the e-mail.
   "staff_invitation.created": event({ ...invitationFields, role: StaffRole }),
   "manager_invitation.created": event(invitationFields),
+  // An invitation to the staff has stopped working, because its sender has stopped managing the building.
+  "staff_invitation.lapsed": event({ buildingId: Id, formerManagerId: Id }),
   // Somebody has tried to register, or change to, an address that already has an account. Only the account's owner is
   // informed, by e-mail.
   "registration.repeated": event({

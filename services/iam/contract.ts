@@ -112,6 +112,8 @@ export const iam = defineContract({
     "residency.updated",
     "building.created",
     "building.updated",
+    "building.retired",
+    "building.restored",
     "provider.updated",
   ],
   actions: {

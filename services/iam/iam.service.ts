@@ -15,6 +15,10 @@ import { deleteOrphanedInvitations } from "./migrations/delete-orphaned-invitati
 import { lowercaseRoleBuildingIds } from "./migrations/lowercase-building-ids.ts";
 import { removeOverwrittenPasswords } from "./migrations/remove-overwritten-passwords.ts";
 import { resetJob } from "./passwords/reset.ts";
+import {
+  retiredBuildingsJob,
+  scheduleRetiredBuildings,
+} from "./roles/retired-buildings.ts";
 
 export default domain(iam, {
   indexes: ensureIndexes,
@@ -23,7 +27,10 @@ export default domain(iam, {
     deleteOrphanedInvitations,
     removeOverwrittenPasswords,
   ],
-  prepare: ensureFirstAdmin,
+  async prepare(backbone) {
+    await ensureFirstAdmin(backbone);
+    await scheduleRetiredBuildings(backbone);
+  },
   deps: createDeps,
   broadcasts: {
     async [KEYS_CHANGED]({ loadSecrets, cache }) {
@@ -34,7 +41,14 @@ export default domain(iam, {
     },
     [SESSION_CHANGED]: ({ cache }, { userId }: { userId: string }) => cache.drop(userId),
   },
-  jobs: [resetJob, forgetAddressJob, deleteAgainJob, deputyTimer, correctTimeZonesJob],
+  jobs: [
+    resetJob,
+    forgetAddressJob,
+    deleteAgainJob,
+    deputyTimer,
+    correctTimeZonesJob,
+    retiredBuildingsJob,
+  ],
   actions,
   handlers: {
     ...onResident,

@@ -40,6 +40,7 @@ const SUBSCOPE_BY_SERVICE: Readonly<Record<string, BuildingSubscope>> = {
 const PERSONAL_ACTIONS: ReadonlySet<string> = new Set([
   "residency.claim",
   "residency.listOffers",
+  "residency.requestPartner",
   "tickets.rate",
   "booking.joinWaiting",
   "community.readPost",

@@ -101,6 +101,20 @@ export const events = {
     locale: nullable(Type.String()),
     actorId: Type.String(),
   }),
+  // Codes or invitations for these units have stopped working, because their creator has stopped managing the building.
+  "invitation.lapsed": event({
+    buildingId: Id,
+    formerManagerId: Id,
+    unitNames: Type.Array(Type.String(), { description: "The first 20 units." }),
+    unitCount: Type.Integer(),
+  }),
+  // A resident asks the managers to add a partner. The event has neither the partner's name nor their address.
+  "partner_request.created": event({ ...residency, unitName: Type.String(), version }),
+  "partner_request.closed": event({
+    ...residency,
+    outcome: oneOf("confirmed", "rejected", "withdrawn"),
+    ...actorAndVersion,
+  }),
   "residency.created": event({
     ...residency,
     unitName,

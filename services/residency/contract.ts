@@ -17,6 +17,7 @@ import { events } from "./contract-events.ts";
 import { internalActions } from "./contract-internal.ts";
 import { documentActions } from "./documents/contract.ts";
 import { BuildingDocumentSchema, DocumentRevisionSchema } from "./documents/schemas.ts";
+import { partnerActions } from "./partners/contract.ts";
 import { HouseholdSchema, peopleActions } from "./residencies/contract.ts";
 import { retirementActions } from "./retirement/contract.ts";
 import {
@@ -84,6 +85,7 @@ export const residency = defineContract({
     ...buildingActions,
     ...contactActions,
     ...peopleActions,
+    ...partnerActions,
     ...retirementActions,
     ...timeZoneActions,
     ...documentActions,
@@ -122,6 +124,11 @@ export const residency = defineContract({
         buildingId: Type.Optional(Id),
         unitId: Type.Optional(Id),
         status: Type.Optional(ResidencyStatusSchema),
+        withPartnerRequest: Type.Optional(
+          Type.Boolean({
+            description: "If true, only residencies with a `partnerRequest` are listed.",
+          }),
+        ),
         ...syncParams,
         ...pagingParams,
       },

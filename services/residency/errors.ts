@@ -161,6 +161,10 @@ export const AddressMissingError = conflict(
   "ADDRESS_MISSING",
   "This contact has no e-mail address. Add one, or print a code.",
 );
+export const PartnerRequestError = conflict(
+  "PARTNER_REQUEST_IMPOSSIBLE",
+  "Only a confirmed resident can ask for somebody to be added, and for one person at a time.",
+);
 export const DocumentsFullError = conflict(
   "BUILDING_DOCUMENTS_FULL",
   (max: number) => `A building can have at most ${max} documents. Delete old ones first.`,

@@ -7,7 +7,7 @@ import { residencies, units } from "./repository.ts";
 
 type ResidencyTx = Tx<"residency">;
 
-const buildResidencyPayload = (residency: ResidencyDoc) => ({
+export const buildResidencyPayload = (residency: ResidencyDoc) => ({
   residencyId: residency._id,
   userId: residency.userId,
   unitId: residency.unitId,

@@ -171,6 +171,8 @@ export interface ResidencyDoc extends ResourceDoc {
    * residency instead of failing.
    */
   isRestored?: true;
+  /** The person whom the resident has asked the managers to add. It is cleared by the decision or the residency's end. */
+  partnerRequest?: { name: string; email: string } | null;
   actorId: string;
 }
 
@@ -204,6 +206,7 @@ export function changeStatus(
     ...rest,
     ...(ACTIVE_STATUSES.includes(to) && live !== undefined && { live }),
     ...(to === "verified" && { verifiedAt: now }),
+    ...(!ACTIVE_STATUSES.includes(to) && rest.partnerRequest && { partnerRequest: null }),
     status: to,
     method: decision.method ?? residency.method,
     reason: decision.reason ?? null,

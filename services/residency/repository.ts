@@ -52,6 +52,8 @@ interface RetirementSnapshotDoc {
 }
 export const retirementSnapshots = declareCollection<RetirementSnapshotDoc>("removals");
 
+export const PARTNER_REQUEST_FILTER = { "partnerRequest.email": { $gt: "" } };
+
 export const CODE_ATTEMPTS_WINDOW_S = 900;
 const SNAPSHOT_TTL_S = 30 * 86_400;
 
@@ -104,6 +106,10 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, status: 1, _id: -1 } },
       { key: { buildingId: 1, _id: -1 } },
       { key: { unitId: 1, status: 1 } },
+      {
+        key: { "partnerRequest.email": 1, buildingId: 1 },
+        partialFilterExpression: PARTNER_REQUEST_FILTER,
+      },
     ]),
   ]);
 }

@@ -162,6 +162,14 @@ export const ResidencySchema = Type.Object({
         "True if the residency has ended, but the person still owns or rents the unit. Either their user account was deleted and they stay on the contact list, or the unit was restored and a new residency has replaced this one.",
     }),
   ),
+  partnerRequest: Type.Optional(
+    nullable(
+      Type.Object(
+        { name: Type.String(), email: Type.String() },
+        { description: "The person whom the resident has asked the managers to add." },
+      ),
+    ),
+  ),
   claimant: Type.Optional(
     Type.Object(
       {

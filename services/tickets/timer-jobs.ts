@@ -4,6 +4,7 @@
  */
 
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { loadRetiredIds } from "#shared/directory/retired-buildings";
 import { fillReason, REASONS } from "#shared/reasons";
 import { publishBreach } from "./events.ts";
 import {
@@ -20,7 +21,6 @@ import {
   type TicketDoc,
 } from "./model.ts";
 import { saveTicket, tickets } from "./repository.ts";
-import { loadRetiredIds } from "./retired-buildings.ts";
 import { isRunning } from "./sla.ts";
 import { handleStatusChange } from "./status-effects.ts";
 import type { SlaTimer, StatusTimer } from "./timers.ts";

@@ -3,8 +3,10 @@
  * user. When its time zone is corrected, a job corrects the residents' time zones.
  */
 import type { HandlersOf } from "#backbone";
+import { RETIRED_BUILDINGS_JOB } from "#shared/directory/retired-buildings";
 import { buildTimeZoneJob } from "../accounts/correct-time-zones.ts";
 import { syncMainManager } from "../roles/managers.ts";
+import { closeBuildings } from "../roles/retired-buildings.ts";
 
 export const onBuilding = {
   "building.created": async (event, tx, { deps }) => {
@@ -23,4 +25,10 @@ export const onBuilding = {
       await tx.schedule(buildTimeZoneJob({ buildingId, before, after }));
     await syncMainManager(tx, deps, { buildingId, managerId, version }, actorId);
   },
+  "building.retired": async ({ payload: { buildingId, actorId } }, tx, { deps }) => {
+    // This is not left to the job, which would miss a building that is restored at once.
+    await closeBuildings(tx, deps, [buildingId], actorId);
+    await tx.reschedule(RETIRED_BUILDINGS_JOB);
+  },
+  "building.restored": (_, tx) => tx.reschedule(RETIRED_BUILDINGS_JOB),
 } satisfies HandlersOf<"iam">;

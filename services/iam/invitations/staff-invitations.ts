@@ -3,7 +3,7 @@
  * log is its only lasting record.
  */
 import type { Tx } from "#backbone";
-import { DAY_MS, ForbiddenError, NotFoundError } from "#backbone/basics";
+import { DAY_MS, ForbiddenError, NotFoundError, newId } from "#backbone/basics";
 import { type Actor, isAdmin, isManagerOf, type Role } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
@@ -19,6 +19,8 @@ export interface StaffInvitationDoc {
   role: "staff" | "provider" | "manager";
   invitedBy: string;
   sentAt: Date;
+  /** True if the sender has stopped managing the building. No link exists for such an invitation. */
+  isLapsed?: boolean;
   /** A TTL index deletes the invitation at this time. */
   expiresAt: Date;
 }
@@ -29,7 +31,12 @@ export const staffInvitations =
 export const STAFF_INVITATION_TTL_MS = 14 * DAY_MS;
 export const MIN_RESEND_INTERVAL_MS = DAY_MS;
 
-export const viewStaffInvitation = viewOf(StaffInvitationSchema);
+export const viewStaffInvitation = viewOf(
+  StaffInvitationSchema,
+  (doc: StaffInvitationDoc) => ({
+    isLapsed: doc.isLapsed ?? false,
+  }),
+);
 
 /**
  * Checks that the actor manages the building.
@@ -76,22 +83,23 @@ export async function loadManagedUser(
 }
 
 /**
- * Deletes the staff invitations that this user has sent, if the user's current roles no longer allow sending them. Call
- * it after revoking one of the user's roles.
+ * Ends the staff invitations that this user has sent, if the user's current roles no longer allow sending them. Call it
+ * after revoking one of the user's roles. Each gets a new id, which invalidates its link, and stays as a reminder for
+ * the other managers.
  */
-export async function deleteUnauthorizedInvitations(
+export async function endUnauthorizedInvitations(
   tx: Tx<"iam">,
   inviter: UserDoc,
 ): Promise<void> {
   const invitations = staffInvitations(tx);
-  const sentInvitations = await invitations.find({ invitedBy: inviter._id }).toArray();
-  const unauthorizedInvitations = sentInvitations.filter(
-    (invitation) => !mayInvite(inviter, invitation),
-  );
-  if (unauthorizedInvitations.length > 0)
-    await invitations.deleteMany({
-      _id: { $in: unauthorizedInvitations.map(({ _id }) => _id) },
-    });
+  const openFilter = { invitedBy: inviter._id, isLapsed: { $ne: true } };
+  for (const invitation of await invitations.find(openFilter).toArray()) {
+    if (mayInvite(inviter, invitation)) continue;
+    await invitations.deleteOne({ _id: invitation._id });
+    await invitations.insertOne({ ...invitation, _id: newId(), isLapsed: true });
+    const { buildingId } = invitation;
+    tx.publish("staff_invitation.lapsed", { buildingId, formerManagerId: inviter._id });
+  }
 }
 
 /**

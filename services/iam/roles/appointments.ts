@@ -3,12 +3,15 @@
  * event handlers and the invitations share these functions, so their role changes have the same effects.
  */
 import type { Tx } from "#backbone";
+import type { Role } from "#shared/actor";
+import { loadRetiredIds } from "#shared/directory/retired-buildings";
 import type { IamDeps } from "../deps.ts";
 import {
   cancelRoleRevocation,
   endDeputies,
   endDeputiesOfFormerAdmin,
 } from "../deputies/terms.ts";
+import { RetiredWorkplaceError } from "../errors.ts";
 import { deleteInvitationsToUser } from "../invitations/staff-invitations.ts";
 import { isAdminGrant, type RoleChange, type UserDoc } from "../model.ts";
 import { checkAdminRemains } from "../repository.ts";
@@ -16,9 +19,13 @@ import { changeRole } from "./change-role.ts";
 
 type Appointment = Omit<RoleChange, "to" | "until">;
 
+/** The roles that end when their building is retired. */
+export const WORKER_ROLES: readonly Role[] = ["staff", "provider"];
+
 /**
  * Grants a role permanently, and deletes the user's open invitation to that role.
  * @returns the updated user, or undefined if nothing changed or the account does not exist
+ * @throws RetiredWorkplaceError
  */
 export async function appoint(
   tx: Tx<"iam">,
@@ -27,6 +34,14 @@ export async function appoint(
   appointment: Appointment,
 ): Promise<UserDoc | undefined> {
   const { role, buildingId } = appointment.grant;
+  if (
+    WORKER_ROLES.includes(role) &&
+    (await loadRetiredIds(tx)).includes(buildingId ?? "")
+  ) {
+    // An admission arrives as an event, so there is no caller to reject.
+    if (appointment.followsAdmission) return undefined;
+    throw new RetiredWorkplaceError();
+  }
   if (role === "manager" && buildingId !== null)
     await cancelRoleRevocation(tx, userId, buildingId);
   await deleteInvitationsToUser(tx, userId, buildingId, [role]);
@@ -52,7 +67,7 @@ export async function dismiss(
   if (!user) return false;
   // Deletes the user's open invitation to the building if it is for the revoked role, or for staff or provider. An
   // invitation to become a manager is kept when a lower role is revoked, because an administrator has sent it.
-  await deleteInvitationsToUser(tx, userId, buildingId, [role, "staff", "provider"]);
+  await deleteInvitationsToUser(tx, userId, buildingId, [role, ...WORKER_ROLES]);
   if (isAdminGrant(grant)) {
     await checkAdminRemains(tx);
     await endDeputiesOfFormerAdmin(tx, deps, user, actorId);

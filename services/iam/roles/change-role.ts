@@ -3,7 +3,7 @@
 import type { Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";
 import { publishRoleChanged } from "../events.ts";
-import { deleteUnauthorizedInvitations } from "../invitations/staff-invitations.ts";
+import { endUnauthorizedInvitations } from "../invitations/staff-invitations.ts";
 import { isSameGrant, type RoleChange, type UserDoc } from "../model.ts";
 import { changeUser, users } from "../repository.ts";
 import { endAccess } from "../sessions/end-access.ts";
@@ -29,7 +29,7 @@ export async function changeRole(
   const updatedUser = endsSessions
     ? await endAccess(tx, userId, "role_changed", () => ({ roles }))
     : await changeUser(tx, userId, () => ({ roles }));
-  if (to === "revoked") await deleteUnauthorizedInvitations(tx, updatedUser);
+  if (to === "revoked") await endUnauthorizedInvitations(tx, updatedUser);
   publishRoleChanged(tx, updatedUser, change);
   tx.afterCommit(() => invalidateActorCache(userId));
   return updatedUser;

@@ -20,6 +20,7 @@ export const StaffInvitationSchema = Type.Object({
   role: InvitedRole,
   sentAt: Time,
   expiresAt: Time,
+  isLapsed: Type.Optional(Type.Boolean()),
 });
 
 export const staffActions = {
@@ -61,7 +62,16 @@ export const staffActions = {
   listStaffInvitations: action({
     summary: "List the staff invitations that are not accepted yet",
     access: "manager",
-    params: { id: Id, ...pagingParams },
+    params: {
+      id: Id,
+      withLapsed: Type.Optional(
+        Type.Boolean({
+          description:
+            "Also lists the invitations that have ended because their sender has stopped managing the building.",
+        }),
+      ),
+      ...pagingParams,
+    },
     result: pageOf(StaffInvitationSchema),
     rest: { method: "GET", path: "/buildings/{id}/staff-invitations" },
   }),

@@ -1,8 +1,9 @@
 /** Sends invitations, and notifies people of a flat that they are offered to join or will move into. */
 import type { BatchHandler, Handle, HandlersOf, Tx } from "#backbone";
 import { later } from "#backbone/basics";
+import type { PayloadOf } from "#shared/contract";
 import { SHORT_LINGER } from "#shared/flow/lingering";
-import { findBuilding } from "../directory/directory.ts";
+import { findBuilding, findManagers } from "../directory/directory.ts";
 import { buildInvitationJob } from "../letters/invitation.ts";
 import { notify } from "../planning/notify.ts";
 import { findPerson } from "../repository.ts";
@@ -67,7 +68,35 @@ const inviteResidents: BatchHandler<"invitation.created", "notifications"> = {
   },
 };
 
+/**
+ * Tells the remaining managers whom they must invite again.
+ * @param units the affected units, or null for an invitation to the staff
+ */
+async function notifyOfLapse(
+  event: { eventId: string; payload: PayloadOf<"staff_invitation.lapsed"> },
+  tx: Tx<"notifications">,
+  units: string | null,
+): Promise<void> {
+  const { buildingId, formerManagerId } = event.payload;
+  await notify(tx, event, {
+    to: await findManagers(tx, buildingId),
+    except: formerManagerId,
+    template: "invitations_lapsed",
+    variables: {
+      building: (await findBuilding(tx, buildingId))?.name ?? "",
+      units,
+    },
+    subject: { type: "building", id: buildingId },
+  });
+}
+
 export const onInvitation = {
+  "invitation.lapsed": (event, tx) => {
+    const { unitNames, unitCount } = event.payload;
+    const rest = unitCount > unitNames.length ? ", …" : "";
+    return notifyOfLapse(event, tx, unitNames.join(", ") + rest);
+  },
+  "staff_invitation.lapsed": (event, tx) => notifyOfLapse(event, tx, null),
   "invitation.created": inviteResidents,
   "staff_invitation.created": inviteStaffOrManager,
   "manager_invitation.created": inviteStaffOrManager,

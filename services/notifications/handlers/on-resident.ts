@@ -45,6 +45,26 @@ export const onResident = {
     await askManagersToVerify(event, tx);
   },
   "residency.waiting": askManagersToVerify,
+  "partner_request.created": async (event, tx) => {
+    const { residencyId, userId, buildingId, unitName: unit } = event.payload;
+    await notify(tx, event, {
+      to: await findManagers(tx, buildingId),
+      template: "partner_to_decide",
+      variables: { name: (await loadNameLookup(tx, [userId]))(userId), unit },
+      subject: toSubject(residencyId),
+      namedId: userId,
+    });
+  },
+  "partner_request.closed": async (event, tx) => {
+    const { residencyId, userId, outcome, actorId } = event.payload;
+    await notify(tx, event, {
+      to: [userId],
+      except: actorId,
+      template: "partner_decided",
+      variables: { status: outcome },
+      subject: toSubject(residencyId),
+    });
+  },
   "contact.login_deleted": async (event, tx, { deps }) => {
     const { buildingId, unitName: unit, residencyId } = event.payload;
     await notify(tx, event, {

@@ -90,6 +90,9 @@ export interface TemplateVariables
   };
   deputy_ended: { name: string | null; buildings: string };
   claim_to_decide: { name?: string | null; unit?: string | null };
+  invitations_lapsed: { building: string; units: string | null };
+  partner_to_decide: { name: string | null; unit: string };
+  partner_decided: { status: string };
   residency_offered: { unit: string; building: string };
   residency_planned: { building: string; from: string };
   resident_verified: { building?: string | null; unit?: string | null };
@@ -254,6 +257,9 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   deputy_named: { topic: "residency", channels: CHANNELS },
   deputy_ended: { topic: "residency", channels: CHANNELS },
   claim_to_decide: { topic: "residency", channels: CHANNELS },
+  invitations_lapsed: { topic: "residency", channels: CHANNELS },
+  partner_to_decide: { topic: "residency", channels: CHANNELS },
+  partner_decided: { topic: "residency", channels: CHANNELS },
   residency_offered: { topic: "residency", channels: CHANNELS },
   residency_planned: { topic: "residency", channels: CHANNELS },
   resident_verified: { topic: "residency", channels: CHANNELS },

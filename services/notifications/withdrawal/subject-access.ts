@@ -48,6 +48,7 @@ const MANAGER_TEMPLATES: readonly Template[] = [
   "fees_blocked",
   "fees_charged",
   "fees_outdated",
+  "invitations_lapsed",
   "listing_to_review",
   "login_deleted",
   "moderation_case_created",

@@ -110,12 +110,16 @@ export async function eraseDeletedUser(
 }
 
 /**
- * Erases an e-mail address from all contact lists. Owners and tenants who have a name and have not joined stay listed
- * without the address. All other contacts with the address are deleted.
+ * Erases an e-mail address from all contact lists and requests for a partner. Owners and tenants who have a name and
+ * have not joined stay listed without the address. All other contacts with the address are deleted.
  */
 export async function eraseAddress(tx: ResidencyTx, email: string): Promise<void> {
   const contactDocs = await contacts(tx).find({ email }).toArray();
   await contacts(tx).deleteMany({ email });
+  await residencies(tx).updateMany(
+    { "partnerRequest.email": email },
+    { $set: { partnerRequest: null }, $inc: { version: 1 } },
+  );
   await retirementSnapshots(tx).updateMany(
     { "contacts.email": email },
     { $pull: { contacts: { email } } },

@@ -1,13 +1,17 @@
 /**
  * When a manager loses the role, this module revokes the ways of joining that the manager had set up: codes,
  * invitations, and approved e-mail addresses on the contact list. Residents who have already joined keep their access,
- * and the contacts keep their data.
+ * and the contacts keep their data. The other managers are told which units need new invitations.
  */
 import type { Tx } from "#backbone";
 import { publishCodeRevoked, publishContactListUpdated } from "../events.ts";
 import { codes, contacts, units } from "../repository.ts";
+import { toLocalDay } from "../residencies/stay.ts";
+import { buildNotJoinedFilter } from "./invitations.ts";
 
 type ResidencyTx = Tx<"residency">;
+
+const MAX_NAMED_UNITS = 20;
 
 export interface LostManagerRole {
   /** The user id of the former manager. */
@@ -21,14 +25,31 @@ export async function revokeCodesAndInvitations(
   tx: ResidencyTx,
   lostRole: LostManagerRole,
 ): Promise<void> {
-  await revokeCodes(tx, lostRole);
-  await revokeContactApprovals(tx, lostRole);
+  const unitIds = [
+    ...(await revokeCodes(tx, lostRole)),
+    ...(await revokeContactApprovals(tx, lostRole)),
+  ];
+  const unitDocs = await units(tx)
+    .find({ _id: { $in: unitIds } }, { sort: { nameKey: 1 } })
+    .toArray();
+  for (const [buildingId, buildingUnits] of Map.groupBy(
+    unitDocs,
+    (unit) => unit.buildingId,
+  ))
+    tx.publish("invitation.lapsed", {
+      buildingId,
+      formerManagerId: lostRole.userId,
+      unitNames: buildingUnits.slice(0, MAX_NAMED_UNITS).map(({ name }) => name),
+      unitCount: buildingUnits.length,
+    });
 }
 
+/** @returns the ids of the units whose codes were revoked */
 async function revokeCodes(
   tx: ResidencyTx,
   { userId, actorId, filterNoLongerManaged }: LostManagerRole,
-) {
+): Promise<string[]> {
+  const unitIds: string[] = [];
   const usableCodes = await codes(tx)
     .find({
       createdBy: userId,
@@ -52,13 +73,17 @@ async function revokeCodes(
       { $set: { revokedAt: tx.now } },
     );
     for (const code of codesToRevoke) publishCodeRevoked(tx, code, buildingId, actorId);
+    unitIds.push(...buildingUnitIds);
   }
+  return unitIds;
 }
 
+/** @returns the ids of the units in which somebody has lost their way to join */
 async function revokeContactApprovals(
   tx: ResidencyTx,
   { userId, actorId, filterNoLongerManaged }: LostManagerRole,
-) {
+): Promise<string[]> {
+  const unitIds: string[] = [];
   const [approvedByUserFilter, invitedFilter] = [
     { vouchedBy: userId },
     { "invitation.sentBy": userId },
@@ -72,6 +97,12 @@ async function revokeContactApprovals(
   for (const buildingId of await filterNoLongerManaged(
     contactDocs.map((contact) => contact.buildingId),
   )) {
+    const waitingFilter = {
+      ...buildNotJoinedFilter(buildingId, toLocalDay(tx.now, "UTC")),
+      email: { $ne: null },
+      $or: [invitedFilter, { ...approvedByUserFilter, invitation: { $exists: false } }],
+    };
+    unitIds.push(...(await contacts(tx).distinct("unitId", waitingFilter)));
     await contacts(tx).updateMany(
       { buildingId, ...approvedByUserFilter },
       { $set: { vouchedBy: null } },
@@ -85,4 +116,5 @@ async function revokeContactApprovals(
     ).length;
     publishContactListUpdated(tx, buildingId, actorId, { changed: changedCount });
   }
+  return unitIds;
 }

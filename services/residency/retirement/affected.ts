@@ -27,6 +27,7 @@ const buildUsableCodesFilter = (where: UnitFilter, now: Date) => ({
   ...where,
   revokedAt: null,
   expiresAt: { $gt: now },
+  $expr: { $lt: ["$uses", "$maxUses"] },
 });
 
 export async function countAffected(
@@ -41,23 +42,36 @@ export async function countAffected(
     residents: activeResidencies.length - claims,
     claims,
     codes: await codes(tx).countDocuments(buildUsableCodesFilter(where, tx.now)),
-    contacts: await contacts(tx).countDocuments(where),
+    contacts: await contacts(tx).countDocuments({ ...where, userId: null }),
   };
 }
 
-/**
- * Counts the unfinished tickets of a building or unit, for the preview of its retirement. The preview shows them
- * because the staff keep these tickets, while the residents who reported them lose access.
- */
-export async function countOpenTickets(
-  call: Call,
-  where: { buildingId: string; unitId?: string },
-): Promise<number> {
+type Place = { buildingId: string; unitId?: string };
+
+/** Counts the unfinished tickets of a building or unit. */
+export async function countOpenTickets(call: Call, where: Place): Promise<number> {
   const { total } = await call("tickets.totals", {
     ...where,
     status: ["open", "in_progress", "deferred"],
   });
   return total;
+}
+
+/** Loads the open work for the preview of a retirement, because the residents who have reported it lose access. */
+export async function loadOpenWork(
+  call: Call,
+  where: Place,
+): Promise<{ openTickets: number; openDangers: { id: string; title: string }[] }> {
+  const { items } = await call("tickets.list", {
+    ...where,
+    danger: true,
+    sort: "-priority",
+    limit: 100,
+  });
+  return {
+    openTickets: await countOpenTickets(call, where),
+    openDangers: items.map(({ id, title }) => ({ id, title })),
+  };
 }
 
 /**

@@ -12,13 +12,18 @@ const Affected = Type.Object({
   residents: count("The number of residents whose residency will end."),
   claims: count("The number of pending requests to join that will be rejected."),
   codes: count("The number of codes that will be revoked."),
-  contacts: count("The number of people who will be removed from the contact list."),
+  contacts: count(
+    "The number of people who will be removed from the contact list, apart from the residents.",
+  ),
 });
 const Preview = Type.Object({
   affected: Affected,
   openTickets: count(
     "The number of open tickets. They stay with the staff, although their reporters lose access.",
   ),
+  openDangers: Type.Array(Type.Object({ id: Id, title: Type.String() }), {
+    description: "The open tickets that report a danger, at most 100.",
+  }),
 });
 const confirmationParams = {
   id: Id,
@@ -78,14 +83,14 @@ export const retirementActions = {
   }),
   retireBuilding: action({
     summary:
-      "Retire a building: all residents move out, and its managers can still read its history",
+      "Retire a building: its residents move out, and its invitations and the roles of its staff and providers end. Its managers can still read its history, and finish its books",
     access: "manager",
     params: confirmationParams,
     result: BuildingSchema,
     rest: command("/buildings/{id}/retire"),
   }),
   restoreBuilding: action({
-    summary: "Restore a retired building, without residents",
+    summary: "Restore a retired building, without its residents, staff and providers",
     access: "admin",
     params: byId,
     result: BuildingSchema,

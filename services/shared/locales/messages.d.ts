@@ -333,6 +333,10 @@ export type Messages = {
     "title": (values: { building: string | number; unit: string | number }) => string;
     "body": (values: { building: string | number; unit: string | number; expiresAt: string | number; link: string | number }) => string;
   };
+  "notifications/invitations_lapsed": {
+    "title": (values: { building: string | number }) => string;
+    "body": (values: { hasUnits: string | boolean; units: string | number }) => string;
+  };
   "notifications/invoice_issued": {
     "title": (values: { status: string | boolean; number: string | number; total: string | number }) => string;
     "body": (values: { status: string | boolean; total: string | number; hasDueAt: string | boolean; dueAtDay: string | number }) => string;
@@ -388,6 +392,14 @@ export type Messages = {
   "notifications/moderation_case_created": {
     "title": (values: { contentType: string | boolean }) => string;
     "body": (values: { source: string | boolean }) => string;
+  };
+  "notifications/partner_decided": {
+    "title": (values: { status: string | boolean }) => string;
+    "body": (values: { status: string | boolean }) => string;
+  };
+  "notifications/partner_to_decide": {
+    "title": (values: { unit: string | number }) => string;
+    "body": (values: { hasName: string | boolean; name: string | number }) => string;
   };
   "notifications/payment_disputed": {
     "title": (values: { disputed: string | number }) => string;

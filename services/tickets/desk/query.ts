@@ -1,7 +1,7 @@
 /** Converts the parameters of a request for tickets to the parts of a database query. */
 import type { Db } from "mongodb";
 import type { Actor } from "#shared/actor";
-import { loadRetiredIds } from "../retired-buildings.ts";
+import { loadRetiredIds } from "#shared/directory/retired-buildings";
 import { buildConditions, type ListFilter } from "./filter.ts";
 import { UNFINISHED_STATUSES } from "./indexes.ts";
 import {

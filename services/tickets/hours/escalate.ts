@@ -6,9 +6,9 @@
 import type { NewJob, Tx } from "#backbone";
 import { HOUR_MS } from "#backbone/basics";
 import { addBusinessTime } from "#shared/business-time";
+import { loadRetiredIds } from "#shared/directory/retired-buildings";
 import { pickReporterAndTitle } from "../events.ts";
 import type { TicketDoc } from "../model.ts";
-import { loadRetiredIds } from "../retired-buildings.ts";
 import type { ClockName } from "../sla.ts";
 import { FINAL_STATUSES } from "../states.ts";
 import type { ServiceSettings } from "./schemas.ts";

@@ -133,6 +133,48 @@ describe("end of a deputy manager's appointment, and other losses of rights", ()
     ]);
   });
 
+  it("tells the manager whom to invite again, and the repeated invitation works", async () => {
+    const listNotices = async () =>
+      (await read("/notifications?limit=100")).items.filter(
+        ({ template }) => template === "invitations_lapsed",
+      );
+    const before = (await listNotices()).length;
+    const end = await deputise(dora);
+    for (const [name, by] of [
+      ["Lapse 1", dora],
+      ["Lapse 2", manager],
+    ]) {
+      const { id } = await create(manager, `${house}/units`, { name });
+      await create(by, `/units/${id}/contacts`, {
+        email: "new@example.com",
+        invite: true,
+      });
+    }
+    const email = "colleague@example.com";
+    const oldToken = await inviteStaff(dora, email);
+    await end();
+    const bodies = (await listNotices()).map(({ body }) => body);
+    expect(bodies).toHaveLength(before + 2);
+    expect(bodies.slice(0, 2).sort()).toEqual([
+      expect.stringContaining("People → Staff shows whom to invite again"),
+      expect.stringContaining("has ended: Lapse 1. Under People"),
+    ]);
+    const findInvitation = async (query) =>
+      (await read(`${house}/staff-invitations${query}`)).items.find(
+        (item) => item.email === email,
+      );
+    expect(await findInvitation("")).toBeUndefined();
+    expect(await findInvitation("?withLapsed=true")).toMatchObject({ isLapsed: true });
+    const newToken = await inviteStaff(manager, email);
+    expect(await Promise.all([oldToken, newToken].map(isInvitationValid))).toEqual([
+      false,
+      true,
+    ]);
+
+    await (await deputise(dora))();
+    expect(await listNotices()).toHaveLength(before + 2);
+  });
+
   it("revokes the deputy's access codes, but not the manager's", async () => {
     const end = await deputise(dora);
     const codes = `/units/${unitId}/codes`;

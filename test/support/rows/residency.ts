@@ -21,6 +21,17 @@ const verified = async ({ rest, as, admin, unitId }: MatrixFixture) => {
       .post("/residencies", { unitId, relation: "family", code: secret })
   ).body;
 };
+/** A resident who has asked for a partner to be added. */
+const withPartnerRequest = async ({ rest, as, admin, unitId }: MatrixFixture) => {
+  const person = await rest.newPerson(admin, `tenant-${newId().slice(-12)}`);
+  const { code: secret } = (await as("managerA").post(`/units/${unitId}/codes`, {})).body;
+  const { id } = (await rest.as(person).post("/residencies", { code: secret })).body;
+  const email = `${newId()}@example.com`;
+  await rest
+    .as(person)
+    .post(`/residencies/${id}/partner-request`, { name: "Pat", email });
+  return { id, email };
+};
 const unit = async ({ as, buildingId }: MatrixFixture) =>
   (await as("managerA").post(`/buildings/${buildingId}/units`, { name: newId() })).body;
 const contact = async ({ as, unitId }: MatrixFixture) =>
@@ -155,6 +166,20 @@ export const residencyRows: Record<string, Row> = {
   "residency.getResidency": {
     gets: { ok: ["managerA", "admin"], others: 404 },
     asks: idOf(claim),
+  },
+  "residency.requestPartner": {
+    gets: { ok: ["residentA"], 403: ["managerA", "admin"], others: 404 },
+    asks: async ({ as }) => {
+      const [{ id }] = (await as("residentA").get("/residencies?status=verified")).body
+        .items;
+      await as("residentA").delete(`/residencies/${id}/partner-request`);
+      return { id, name: "Pat", email: "pat@example.com" };
+    },
+  },
+  "residency.confirmPartner": { gets: MANAGER, asks: withPartnerRequest },
+  "residency.dropPartnerRequest": {
+    gets: { ok: ["managerA", "admin"], others: 404 },
+    asks: idOf(withPartnerRequest),
   },
   "residency.verifyResidency": { gets: MANAGER, asks: idOf(claim) },
   "residency.rejectResidency": {

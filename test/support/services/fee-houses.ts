@@ -30,6 +30,7 @@ export async function setUpBillingWithResidency() {
     answers: {
       "iam.userExists": billing.answers["iam.userExists"],
       "iam.verifiedAccounts": { accounts: [] },
+      "tickets.list": { items: [], nextCursor: null },
       "tickets.totals": {
         total: 0,
         overdue: 0,

@@ -92,7 +92,7 @@ async function setUpBuilding(page: Page): Promise<Page> {
   });
   await inDialog(page, "Invite everybody");
   await sees(page, "The building is set up.");
-  await button(page, "Print codes").waitFor();
+  await button(page, "Print personal codes").waitFor();
   await look(page, "setup-done");
   return office;
 }

@@ -244,7 +244,9 @@ describeInChromium("an administrator's tasks", () => {
     await inDialog(page, "Remove the building");
     await sees(page, "Restore");
     await look(page, "office-buildings");
-    await button(row(page, "Oak"), "Restore").click();
+    await inDialog(row(page, "Oak"), "Restore");
+    await page.getByRole("heading", { name: "Import a list" }).waitFor();
+    await openMenuEntry(page, "All buildings");
     await row(page, "Oak").getByText("Europe/Lisbon").waitFor();
   });
 

@@ -41,6 +41,7 @@ it("an API key with the scope for a path can call all its routes, except a fixed
     "GET /residencies/offers",
     "POST /posts/{id}/read",
     "POST /residencies",
+    "POST /residencies/{id}/partner-request",
     "POST /resources/{id}/waiting",
     "POST /tickets/{id}/rating",
   ]);

@@ -1,7 +1,7 @@
 import { later, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { OwnRoleError, StaffInvitedError } from "../../errors.ts";
+import { OwnRoleError, RetiredWorkplaceError, StaffInvitedError } from "../../errors.ts";
 import { findUser } from "../../repository.ts";
 import {
   checkManages,
@@ -22,14 +22,16 @@ export const inviteStaff = implement(
     if ((await findUser(store.db, actor.userId))?.email === email)
       throw new OwnRoleError();
     // Checks that the building exists, because an administrator passes the permission checks for any building id.
-    await call("residency.getBuilding", { id: buildingId });
+    const { retiredAt } = await call("residency.getBuilding", { id: buildingId });
+    if (retiredAt) throw new RetiredWorkplaceError();
     return store.inTransaction(async (tx) => {
       const invitations = staffInvitations(tx);
       const previous = await invitations.findOne({ buildingId, email });
       if (previous) checkMayInvite(actor, previous);
-      const remainingWaitMs = previous
-        ? previous.sentAt.getTime() + MIN_RESEND_INTERVAL_MS - tx.now.getTime()
-        : 0;
+      const remainingWaitMs =
+        previous && !previous.isLapsed
+          ? previous.sentAt.getTime() + MIN_RESEND_INTERVAL_MS - tx.now.getTime()
+          : 0;
       if (remainingWaitMs > 0)
         throw new StaffInvitedError(Math.ceil(remainingWaitMs / 1000));
       const invitation: StaffInvitationDoc = {
@@ -39,6 +41,7 @@ export const inviteStaff = implement(
         role,
         invitedBy: actor.userId,
         sentAt: tx.now,
+        isLapsed: false,
         expiresAt: later(tx.now, STAFF_INVITATION_TTL_MS),
       };
       const { _id, ...fields } = invitation;
@@ -56,11 +59,15 @@ export const inviteStaff = implement(
 export const listStaffInvitations = implement(
   "iam.listStaffInvitations",
   async ({ params, actor, store, now }) => {
-    const { id: buildingId, ...paging } = params;
+    const { id: buildingId, withLapsed, ...paging } = params;
     checkManages(actor, buildingId);
     return findPage(
       staffInvitations(store.db),
-      { buildingId, expiresAt: { $gt: now } },
+      {
+        buildingId,
+        expiresAt: { $gt: now },
+        ...(!withLapsed && { isLapsed: { $ne: true } }),
+      },
       paging,
       viewStaffInvitation,
     );

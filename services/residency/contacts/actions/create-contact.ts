@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
 import { ContactEmptyError } from "../../errors.ts";
 import { publishContactListUpdated } from "../../events.ts";
-import { contacts, findActiveUnit, findBuilding } from "../../repository.ts";
+import { contacts, findActiveUnit, findManagedBuilding } from "../../repository.ts";
 import { lockActiveUnit } from "../../residencies/admit.ts";
 import { continueLostPayer } from "../../residencies/lost-payers.ts";
 import { checkStay } from "../../residencies/stay.ts";
@@ -30,7 +30,7 @@ export const createContact = implement(
       phone = null,
     } = params;
     const unit = await findActiveUnit(store.db, id, actor);
-    const { timeZone } = await findBuilding(store.db, unit.buildingId);
+    const { timeZone } = await findManagedBuilding(store.db, unit.buildingId, actor);
     if (email === null && name === null) throw new ContactEmptyError();
     if (phone !== null) await checkPhone(phone);
     checkStay(toStay(params), timeZone, now);

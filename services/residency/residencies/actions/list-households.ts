@@ -16,7 +16,13 @@ import { buildSpellingPatterns } from "#shared/text/spellings";
 import type { UnitFigures } from "#shared/unit-figures";
 import { buildNotJoinedFilter } from "../../contacts/invitations.ts";
 import type { UnitDoc } from "../../model.ts";
-import { contacts, findBuilding, residencies, units } from "../../repository.ts";
+import {
+  contacts,
+  findBuilding,
+  PARTNER_REQUEST_FILTER,
+  residencies,
+  units,
+} from "../../repository.ts";
 import { mergePeople } from "../../spreadsheets/export-rows.ts";
 import { findLastDay } from "../../units/days.ts";
 import { loadAccounts } from "../claimants.ts";
@@ -226,12 +232,13 @@ async function countTotals(db: Db, buildingId: string, today: string) {
       ...buildNotJoinedFilter(buildingId, today),
       ...extraFilter,
     });
-  const [claims, joined, invited, toInvite, withoutEmail] = await Promise.all([
+  const [claims, partners, joined, invited, toInvite, withoutEmail] = await Promise.all([
     residencies(db).countDocuments({ buildingId, status: "pending" }),
+    residencies(db).countDocuments({ buildingId, ...PARTNER_REQUEST_FILTER }),
     residencies(db).countDocuments({ buildingId, status: JOINED_STATUS_FILTER }),
     countNotJoined({ invitation: { $exists: true } }),
     countNotJoined({ invitation: { $exists: false }, email: { $ne: null } }),
     countNotJoined({ email: null }),
   ]);
-  return { claims, joined, invited, toInvite, withoutEmail };
+  return { claims: claims + partners, joined, invited, toInvite, withoutEmail };
 }

@@ -2,12 +2,13 @@ import { NotFoundError } from "#backbone/basics";
 import { isKey, isManagerOf, staffBuildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import type { ResidencyDoc } from "../../model.ts";
+import { PARTNER_REQUEST_FILTER } from "../../repository.ts";
 import { viewWithUserDetails } from "../claimants.ts";
 
 export const listResidencies = implement(
   "residency.listResidencies",
   async ({ params, actor, reads, call, store }) => {
-    const { buildingId, unitId, status, ...paging } = params;
+    const { buildingId, unitId, status, withPartnerRequest, ...paging } = params;
     if (buildingId !== undefined && !isManagerOf(actor, buildingId))
       throw new NotFoundError("The building");
     const callerFilter = isKey(actor)
@@ -17,6 +18,7 @@ export const listResidencies = implement(
     const filter = {
       ...scopeFilter,
       ...(status !== undefined && { status }),
+      ...(withPartnerRequest && PARTNER_REQUEST_FILTER),
       ...(unitId !== undefined && { unitId }),
     };
     const page = await reads.page(filter, paging, (doc: ResidencyDoc) => doc);

@@ -12,12 +12,7 @@ import { BuildingRetiredError, NotRetiredError } from "../../errors.ts";
 import { publishBuildingEvent } from "../../events.ts";
 import { type BuildingDoc, viewBuilding } from "../../model.ts";
 import { buildings, findManagedBuilding, units } from "../../repository.ts";
-import {
-  checkConfirmed,
-  countAffected,
-  countOpenTickets,
-  vacateUnits,
-} from "../affected.ts";
+import { checkConfirmed, countAffected, loadOpenWork, vacateUnits } from "../affected.ts";
 
 type Transaction = Tx<"residency">;
 
@@ -49,7 +44,7 @@ export const previewBuildingRetirement = implement(
     const affected = await store.inTransaction(async (tx) =>
       countAffected(tx, await loadUnitsFilter(tx, _id)),
     );
-    return { affected, openTickets: await countOpenTickets(call, { buildingId: _id }) };
+    return { affected, ...(await loadOpenWork(call, { buildingId: _id })) };
   },
 );
 

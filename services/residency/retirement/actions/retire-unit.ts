@@ -20,7 +20,7 @@ import { endOfDay, toLocalDay } from "../../residencies/stay.ts";
 import { shiftDay } from "../../units/days.ts";
 import { appendUseChange, findRetirement, undoRetirement } from "../../units/history.ts";
 import { buildUniqueNameKey } from "../../units/unit-names.ts";
-import { checkConfirmed, countAffected, countOpenTickets } from "../affected.ts";
+import { checkConfirmed, countAffected, loadOpenWork } from "../affected.ts";
 import { END_UNIT_JOB, retireNow } from "../last-day.ts";
 import { restorePeople } from "../restore-people.ts";
 
@@ -33,7 +33,7 @@ export const previewUnitRetirement = implement(
     );
     return {
       affected,
-      openTickets: await countOpenTickets(call, { buildingId, unitId: _id }),
+      ...(await loadOpenWork(call, { buildingId, unitId: _id })),
     };
   },
 );

@@ -1,11 +1,11 @@
 import { mapPage } from "#backbone/contracts";
 import { isStaffOf } from "#shared/actor";
+import { loadRetiredIds } from "#shared/directory/retired-buildings";
 import { implement } from "#shared/domain/implement";
 import { buildReporterFilter, isFormerReporter } from "../../former-reporter.ts";
 import { loadDuplicateJobs } from "../../merging/duplicate-jobs.ts";
 import { loadDuplicates } from "../../merging/load-duplicates.ts";
 import { loadTicketNames } from "../../names.ts";
-import { loadRetiredIds } from "../../retired-buildings.ts";
 import { viewTicket } from "../../views.ts";
 import { addCovers } from "../covers.ts";
 import { pageOfTickets } from "../page.ts";
