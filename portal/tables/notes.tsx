@@ -29,7 +29,9 @@ function Note(
   const locationText = [formatLocation(path, columns), column].filter(Boolean).join(", ");
   return (
     <li>
-      {locationText && <span class="fw-semibold">{locationText}: </span>}
+      {locationText && code !== "ENCODING_UNKNOWN" && (
+        <span class="fw-semibold">{locationText}: </span>
+      )}
       {translateReason(props) ?? <span lang="en">{text}</span>}
       {code === "BANK_FILE_INVALID" && (
         <div class="small" lang="en">

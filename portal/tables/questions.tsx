@@ -12,7 +12,6 @@ import { t } from "./words.ts";
 
 const QUESTION_NAMES = [
   "sheet",
-  "encoding",
   "decimalMark",
   "dateOrder",
   "country",
@@ -28,17 +27,10 @@ interface Question {
 }
 
 const ERROR_CODE_BY_QUESTION: Partial<Record<QuestionName, FindingCode>> = {
-  encoding: "ENCODING_UNKNOWN",
   decimalMark: "NUMBER_AMBIGUOUS",
   dateOrder: "DATE_AMBIGUOUS",
   country: "PHONE_INCOMPLETE",
 };
-const ENCODINGS: Choices = [
-  ["windows-1252", "Windows: Deutsch, English"],
-  ["windows-1250", "Windows: Polski, Čeština"],
-  ["windows-1251", "Windows: Українська"],
-  ["macintosh", "Macintosh"],
-];
 
 function listSheets({ rejected = [], leftOut = [], table }: ImportReport): string[] {
   const sheetNames = rejected.find(({ code }) => code === "SHEET_AMBIGUOUS")?.values
@@ -57,7 +49,6 @@ export function listQuestions(report: ImportReport, answers: Answers): Question[
   const sheets = listSheets(report);
   const choices: Partial<Record<QuestionName, Choices>> = {
     sheet: sheets.map((name) => [name, name]),
-    encoding: ENCODINGS,
     decimalMark: [
       ["comma", "1.234,56"],
       ["point", "1,234.56"],

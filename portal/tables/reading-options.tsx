@@ -8,6 +8,7 @@ import { useState } from "preact/hooks";
 import { ActionSelect } from "../ui/choice.tsx";
 import { NumberField, readFormData } from "../ui/number-field.tsx";
 import { Card } from "../ui/page.tsx";
+import { asksForEncoding, EncodingQuestion } from "./encoding-question.tsx";
 import {
   type Answers,
   type ColumnNames,
@@ -26,6 +27,7 @@ const NUMERIC_FIELDS = ["headerLine", "shareFactor"];
 const MAX_HEADER_LINE = 50;
 
 export function ReadingOptions(props: {
+  file: File;
   report: ImportReport;
   columns: ColumnNames;
   repeatableColumns: readonly string[];
@@ -39,7 +41,8 @@ export function ReadingOptions(props: {
   const [editedMapping, setEditedMapping] = useState<Mapping>();
   const mapping = editedMapping ?? getMapping(table);
   const questions = listQuestions(report, answers);
-  if (!table && questions.length === 0) return null;
+  const needsEncoding = "encoding" in answers || asksForEncoding(report);
+  if (!table && !needsEncoding && questions.length === 0) return null;
 
   function mapColumn(column: string, name: string): void {
     const displacedColumns = Object.keys(mapping)
@@ -65,9 +68,10 @@ export function ReadingOptions(props: {
       ]);
     const nextAnswers: Answers = { ...answers, ...Object.fromEntries(formAnswers) };
     if (editedMapping) nextAnswers.columns = formatMapping(editedMapping);
-    // When the user picks another sheet, the column mapping and the header line are dropped, because they described the
-    // previous sheet.
-    if (table && nextAnswers.sheet && nextAnswers.sheet !== table.sheet) {
+    // When the user picks another sheet or encoding, the column mapping and the header line are dropped, because they
+    // described other cells.
+    const isOtherSheet = table && nextAnswers.sheet && nextAnswers.sheet !== table.sheet;
+    if (isOtherSheet || nextAnswers.encoding !== answers.encoding) {
       delete nextAnswers.columns;
       delete nextAnswers.headerLine;
     }
@@ -77,6 +81,9 @@ export function ReadingOptions(props: {
   return (
     <Card title={t.howRead}>
       <form onSubmit={check} onInput={props.onEdit}>
+        {needsEncoding && (
+          <EncodingQuestion file={props.file} answer={answers.encoding} />
+        )}
         <Questions questions={questions} />
         {table && (
           <Columns

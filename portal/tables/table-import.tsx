@@ -170,6 +170,7 @@ export function TableImport<R extends ImportReport>(props: Props<R>): VNode {
             </button>
           )}
           <ReadingOptions
+            file={dryRun.file}
             report={report}
             columns={columns}
             repeatableColumns={props.repeatableColumns ?? []}

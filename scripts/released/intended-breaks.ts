@@ -35,6 +35,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   // Rooms and posts
   "Only staff move a paid booking after its refund deadline": [],
   // Files and commands
+  "Imports ask instead of guessing": [],
 };
 
 /** Returns the lines of a comparison that belong to no intended break. */

@@ -11,9 +11,14 @@ import { ApiError } from "../../api/problem.ts";
 import { texts } from "../../language/texts.ts";
 import { inBuilding } from "../../shell/address.ts";
 import { InBuilding, useBuildingNames, useScope } from "../../shell/scope.tsx";
+import { asksForEncoding, EncodingQuestion } from "../../tables/encoding-question.tsx";
+import { toImportReport } from "../../tables/import-report.ts";
+import { translateReason } from "../../tables/reasons.ts";
+import { t as tableTexts } from "../../tables/words.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { ControlledSelect } from "../../ui/choice.tsx";
 import { Field } from "../../ui/fields.tsx";
+import { Form } from "../../ui/form.tsx";
 import { Loading } from "../../ui/loaded.tsx";
 import { Badge, Card } from "../../ui/page.tsx";
 import { ErrorAlert } from "../../ui/problem.tsx";
@@ -29,6 +34,8 @@ const t = texts("money/statements");
 interface AccountUpload {
   key: string;
   file: File;
+  /** The user's answer, if the file is not in UTF-8. */
+  encoding?: string | undefined;
   /** The bank account, as it is written in the file. */
   account?: string;
   /** True if the user needn't choose a building, because the server has looked up the account or rejected the file. */
@@ -40,13 +47,17 @@ interface AccountUpload {
 }
 
 const uploadStatement = (
-  { file, buildingId = "" }: AccountUpload,
+  { file, encoding, buildingId = "" }: AccountUpload,
   dryRun: boolean,
 ): Promise<BankStatement> =>
   api.post("/buildings/{id}/statements", {
     path: { id: buildingId },
     file,
-    query: { dryRun, name: file.name.slice(-MAX_FILE_NAME_LENGTH) },
+    query: {
+      dryRun,
+      name: file.name.slice(-MAX_FILE_NAME_LENGTH),
+      ...(encoding && { encoding }),
+    },
   });
 
 const loadPreview = (entry: AccountUpload): Promise<AccountUpload> =>
@@ -55,16 +66,22 @@ const loadPreview = (entry: AccountUpload): Promise<AccountUpload> =>
     (error: unknown) => ({ ...entry, error }),
   );
 
-async function* locateAccounts(file: File, key: string): AsyncGenerator<AccountUpload> {
+async function* locateAccounts(
+  source: Pick<AccountUpload, "key" | "file" | "encoding">,
+): AsyncGenerator<AccountUpload> {
+  const { key, file, encoding } = source;
   try {
-    const { accounts } = await api.post("/statements/locate", { file });
-    if (accounts.length === 0) yield { key, file };
+    const { accounts } = await api.post("/statements/locate", {
+      file,
+      query: encoding ? { encoding } : {},
+    });
+    if (accounts.length === 0) yield source;
     // A file may write the same account in two ways, so accounts that belong to the same buildings are merged.
     const distinctAccounts = new Map(
       accounts.map((match) => [match.buildingIds.join() || match.account, match]),
     );
     for (const { account, buildingIds } of distinctAccounts.values()) {
-      const entry = { key: `${key} ${account}`, file, account, isLocated: true };
+      const entry = { ...source, key: `${key} ${account}`, account, isLocated: true };
       if (buildingIds.length === 0) yield entry;
       // If several buildings share the bank account, each gets an entry and books only its own payers' money.
       for (const buildingId of buildingIds)
@@ -74,7 +91,7 @@ async function* locateAccounts(file: File, key: string): AsyncGenerator<AccountU
     // A spreadsheet whose layout is still unknown is not an error. The user chooses its building, where its columns can
     // be assigned.
     const isTable = error instanceof ApiError && error.problem.table;
-    yield isTable ? { key, file } : { key, file, error, isLocated: true };
+    yield isTable ? source : { ...source, error, isLocated: true };
   }
 }
 
@@ -94,9 +111,21 @@ export function AllStatements(): VNode {
     for (const [index, original] of files.entries()) {
       // The file is copied into memory, so that a later edit on disk can't make the booking differ from the preview.
       const file = new File([await original.arrayBuffer()], original.name, original);
-      for await (const entry of locateAccounts(file, String(index)))
+      for await (const entry of locateAccounts({ file, key: String(index) }))
         setEntries((previous) => [...previous, entry]);
     }
+  }
+
+  async function readAgain(
+    { key, file }: AccountUpload,
+    encoding: string,
+  ): Promise<void> {
+    const newEntries: AccountUpload[] = [];
+    for await (const entry of locateAccounts({ key, file, encoding }))
+      newEntries.push(entry);
+    setEntries((previous) =>
+      previous.flatMap((existing) => (existing.key === key ? newEntries : existing)),
+    );
   }
 
   async function chooseBuilding(
@@ -154,13 +183,27 @@ export function AllStatements(): VNode {
         />
       </Card>
       <ErrorAlert error={readAction.error} />
-      {entries.map((entry) => (
-        <UploadCard
-          key={entry.key}
-          upload={entry}
-          onChoose={(buildingId) => chooseBuilding(entry, buildingId)}
-        />
-      ))}
+      {entries.map((entry) =>
+        asksForEncoding(toImportReport(entry.error)) ? (
+          <Card key={entry.key} title={entry.file.name}>
+            <p class="alert alert-warning" role="alert">
+              {translateReason({ code: "ENCODING_UNKNOWN" })}
+            </p>
+            <Form
+              submit={tableTexts.check}
+              onSubmit={({ text }) => readAgain(entry, text("encoding"))}
+            >
+              <EncodingQuestion file={entry.file} answer={entry.encoding} />
+            </Form>
+          </Card>
+        ) : (
+          <UploadCard
+            key={entry.key}
+            upload={entry}
+            onChoose={(buildingId) => chooseBuilding(entry, buildingId)}
+          />
+        ),
+      )}
       {readAction.isBusy && <Loading />}
       {!readAction.isBusy && readyEntries.length > 0 && (
         <ActionButton kind="primary" onClick={bookAll}>

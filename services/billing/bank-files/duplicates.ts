@@ -6,6 +6,7 @@
 import { inChunks } from "#backbone/basics";
 import { fold } from "#shared/text/fold";
 import type { MessageType, StatementLine } from "./parsed-statement.ts";
+import { hasWordsAt, isSameInAnyCodePage, maskNonAscii } from "./recoding.ts";
 
 /**
  * The fields of a payment that are compared to find duplicates. Transfers from earlier releases have no `message` and
@@ -43,6 +44,8 @@ interface PaymentGroup {
   hasOwnReference: boolean;
   iban: string | null;
   text: string | null;
+  /** The name and the text as they were read. */
+  original: { name: string; text: string };
   /**
    * True if the group comes from a camt.053 file, the bank's final daily statement. That file lists every entry of its
    * days, so it must also contain every booked payment from an intraday report or a notification.
@@ -100,6 +103,7 @@ function toGroup(payment: ComparedPayment, amount = payment.amount): PaymentGrou
     hasOwnReference: !!booking?.reference && booking.total === amount,
     iban,
     text: splitWords(text.replace(/\s+/g, "")).join("") || null,
+    original: { name: payment.name ?? "", text },
     isFromDailyStatement: message === "camt.053",
   };
 }
@@ -232,6 +236,16 @@ const isSamePayer = (a: PaymentGroup, b: PaymentGroup): boolean =>
     ? a.iban === b.iban
     : isShortFormOfName(a, b) || isShortFormOfName(b, a);
 
+const hasSameOrigin = (a: PaymentGroup, b: PaymentGroup): boolean =>
+  !areKnownToDiffer(a.reference, b.reference) &&
+  !areKnownToDiffer(a.iban, b.iban) &&
+  isSameInAnyCodePage(a.original.name, b.original.name);
+
+/** Returns true if both texts are the same bytes, or if `a` only adds further words to `b`. */
+const continuesText = ({ original: a }: PaymentGroup, { original: b }: PaymentGroup) =>
+  b.text.length >= Math.min(a.text.length, MIN_EXCERPT_LENGTH) &&
+  hasWordsAt(a.text, b.text, 0);
+
 /**
  * Finds the payments that are duplicates of known payments from the same type of bank message, but are spelled
  * differently. Returns the paired keys of both lists.
@@ -269,6 +283,39 @@ export async function findSameTypeDuplicates(
         getMatchKey,
         (a, b) => isSamePayer(a, b) && isDuplicate(a, b),
       );
+  await pairGroups(
+    groups,
+    pairs,
+    ({ original: { name, text } }) =>
+      maskNonAscii(name + text.slice(0, MIN_EXCERPT_LENGTH)) || null,
+    (a, b) => hasSameOrigin(a, b) && (continuesText(a, b) || continuesText(b, a)),
+  );
+  return pairs;
+}
+
+/**
+ * Finds the payments that are duplicates of stored payments of which an earlier release has read only a part of the
+ * text, or no text. Returns the paired keys of both lists.
+ */
+export async function findDuplicatesByExcerpt(
+  payments: readonly ComparedPayment[],
+  knownPayments: readonly ComparedPayment[],
+): Promise<KeyPairs> {
+  const pairs = new Map<string, string>();
+  if (knownPayments.length === 0) return pairs;
+  const containsText = ({ original: a }: PaymentGroup, { original: b }: PaymentGroup) => {
+    const index = maskNonAscii(` ${a.text} `).indexOf(maskNonAscii(` ${b.text.trim()} `));
+    return b.text === "" || (index >= 0 && hasWordsAt(a.text, b.text.trim(), index));
+  };
+  await pairGroups(
+    [
+      await groupPayments(payments, "payment"),
+      await groupPayments(knownPayments, "payment"),
+    ],
+    pairs,
+    ({ original }) => maskNonAscii(original.name),
+    (a, b) => hasSameOrigin(a, b) && containsText(a, b),
+  );
   return pairs;
 }
 

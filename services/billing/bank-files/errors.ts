@@ -32,9 +32,10 @@ export function throwInvalidFile(
   file: string | undefined,
   line: number,
   fault: string,
+  code: Finding["code"] = "BANK_FILE_INVALID",
 ): never {
   const prefix = file === undefined ? "" : `(in ${excerpt(file, MAX_FILE_NAME_LENGTH)}) `;
-  throw new StatementInvalidError(line, prefix + fault, { code: "BANK_FILE_INVALID" });
+  throw new StatementInvalidError(line, prefix + fault, { code });
 }
 
 export const StatementTooLargeError = tooLarge(

@@ -7,6 +7,7 @@ import type { Tx } from "#backbone";
 import { OtherFormError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import { statements, transfers } from "./repository.ts";
+import { LAYOUT_PREFIX } from "./table/layout.ts";
 
 const formatHeadings = ({ table }: Pick<StatementDoc, "table">): string =>
   (table?.columns ?? [])
@@ -14,22 +15,32 @@ const formatHeadings = ({ table }: Pick<StatementDoc, "table">): string =>
     .filter(Boolean)
     .join();
 
+const findKindHeading = ({ table }: Pick<StatementDoc, "table">): string | undefined =>
+  table?.columns.find(({ readAs }) => readAs === "kind")?.heading;
+
+/** The ids of the statements that an earlier release has read from the same kind of table, but with other keys. */
+export interface EarlierReadings {
+  /** The payer and the text came from other columns. */
+  misread: Set<string>;
+  /** The columns were the same, but a part of the text may be missing. */
+  shortened: Set<string>;
+}
+
 /**
  * Checks that no day of the new transfers was already imported in another file format. A table (CSV or .xlsx) whose
- * columns are assigned differently counts as another format. One exception is allowed: a stored table with the same
- * headings, whose columns an earlier release misread.
- * @returns the ids of those misread statements
+ * columns are assigned differently counts as another format. The exceptions are the tables that an earlier
+ * release has read differently, which are returned.
  * @throws OtherFormError
  */
 export async function checkSameFormat(
   tx: Tx<"billing">,
   statement: Pick<StatementDoc, "buildingId" | "layout" | "table">,
   newTransfers: readonly TransferDoc[],
-): Promise<Set<string>> {
+): Promise<EarlierReadings> {
   const { buildingId, layout } = statement;
-  const misreadStatementIds = new Set<string>();
+  const earlierReadings: EarlierReadings = { misread: new Set(), shortened: new Set() };
   const form = newTransfers[0]?.form;
-  if (!form) return misreadStatementIds;
+  if (!form) return earlierReadings;
   // Match the stored transfers whose file format (`form`) differs from the new file's. Transfers from earlier releases
   // have no `form` but came from CAMT, so they must not conflict with a new CAMT file.
   const conflictFilters: Filter<TransferDoc>[] = [
@@ -39,22 +50,23 @@ export async function checkSameFormat(
     const otherLayoutStatements = await statements(tx)
       .find(
         { buildingId, layout: { $exists: true, $ne: layout } },
-        { projection: { table: 1, marksOverlaps: 1 } },
+        { projection: { table: 1, layout: 1 } },
       )
       .toArray();
-    for (const storedStatement of otherLayoutStatements)
+    const conflictingIds: string[] = [];
+    for (const stored of otherLayoutStatements)
       if (
-        !storedStatement.marksOverlaps &&
-        formatHeadings(storedStatement) === formatHeadings(statement)
+        LAYOUT_PREFIX + stored.layout === layout &&
+        findKindHeading(stored) === findKindHeading(statement)
       )
-        misreadStatementIds.add(storedStatement._id);
-    conflictFilters.push({
-      statementId: {
-        $in: otherLayoutStatements.flatMap(({ _id }) =>
-          misreadStatementIds.has(_id) ? [] : _id,
-        ),
-      },
-    });
+        earlierReadings.shortened.add(stored._id);
+      else if (
+        !stored.layout?.startsWith(LAYOUT_PREFIX) &&
+        formatHeadings(stored) === formatHeadings(statement)
+      )
+        earlierReadings.misread.add(stored._id);
+      else conflictingIds.push(stored._id);
+    conflictFilters.push({ statementId: { $in: conflictingIds } });
   }
   const days = [...new Set(newTransfers.map(({ day }) => day))];
   const conflictingTransfer = await transfers(tx).findOne({
@@ -63,5 +75,5 @@ export async function checkSameFormat(
     $or: conflictFilters,
   });
   if (conflictingTransfer) throw new OtherFormError(conflictingTransfer.day);
-  return misreadStatementIds;
+  return earlierReadings;
 }

@@ -7,10 +7,11 @@ import { findAdjoiningKeys, renumberKeys } from "./day-parts.ts";
 import {
   findDuplicates,
   findDuplicatesByAmount,
+  findDuplicatesByExcerpt,
   findSameTypeDuplicates,
 } from "./duplicates.ts";
 import { OtherFormError } from "./errors.ts";
-import { checkSameFormat } from "./format-conflict.ts";
+import { checkSameFormat, type EarlierReadings } from "./format-conflict.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import type { MessageType } from "./parsed-statement.ts";
 import { transfers } from "./repository.ts";
@@ -68,10 +69,49 @@ async function loadSameDayTransfers(
 }
 
 /**
+ * Pairs new transfers with the stored transfers that an earlier release has read differently, and adds their keys to
+ * `pairedKeys`. Returns the keys of those stored transfers that the file contains.
+ * @throws OtherFormError if it is unclear which payments of a day are already booked
+ */
+async function pairEarlierReadings(
+  newTransfers: readonly TransferDoc[],
+  storedTransfers: readonly TransferDoc[],
+  { shortened, misread }: EarlierReadings,
+  pairedKeys: Set<string>,
+): Promise<Set<string>> {
+  const isUnpaired = ({ key }: TransferDoc): boolean => !pairedKeys.has(key);
+  const misreadKeys = new Set<string>();
+  for (const [statementIds, findPairs] of [
+    [shortened, findDuplicatesByExcerpt],
+    [misread, findDuplicatesByAmount],
+  ] as const) {
+    const candidates = storedTransfers.filter(({ statementId }) =>
+      statementIds.has(statementId),
+    );
+    const pairs = await findPairs(
+      newTransfers.filter(isUnpaired),
+      candidates.filter(isUnpaired),
+    );
+    for (const [key] of pairs) pairedKeys.add(key);
+    // If a stored transfer fits a second payment of the file too, nobody knows which of the two is still to be booked.
+    const secondPairs = await findPairs(newTransfers.filter(isUnpaired), candidates);
+    const unclearTransfer = candidates.find(
+      (transfer) =>
+        secondPairs.has(transfer.key) ||
+        (statementIds === misread && isUnpaired(transfer)),
+    );
+    if (unclearTransfer) throw new OtherFormError(unclearTransfer.day);
+    for (const { key } of candidates) if (pairedKeys.has(key)) misreadKeys.add(key);
+  }
+  return misreadKeys;
+}
+
+/**
  * Finds out which transfers of a file are new, and which are already stored, possibly with a different spelling.
  * @returns `fresh`, the new transfers; `knownKeys`, the keys of the stored transfers that the file contains too; and
- * `misreadKeys`, the keys of stored transfers that an earlier release read from the wrong columns
- * @throws OtherFormError if a day of the file was already imported in another format
+ * `misreadKeys`, the keys of stored transfers that an earlier release read incompletely or from the wrong columns
+ * @throws OtherFormError if a day of the file was already imported in another format, or if it is unclear which of its
+ * payments an earlier release has booked
  */
 export async function separateKnownTransfers(
   tx: Tx<"billing">,
@@ -83,7 +123,7 @@ export async function separateKnownTransfers(
   const fileTransfers = await renumberKeys(parsedTransfers, adjoiningKeys);
   const storedKeys = await findStoredKeys(tx, buildingId, fileTransfers);
   const newTransfers = fileTransfers.filter(({ key }) => !storedKeys.has(key));
-  const misreadStatementIds = await checkSameFormat(tx, statement, newTransfers);
+  const earlierReadings = await checkSameFormat(tx, statement, newTransfers);
 
   const storedTransfers = await loadSameDayTransfers(
     tx,
@@ -114,20 +154,17 @@ export async function separateKnownTransfers(
     for (const [key] of await findDuplicates(filterUnpaired(messageTransfers), otherType))
       pairedKeys.add(key);
   }
-  const misreadTransfers = filterUnpaired(storedTransfers).filter(({ statementId }) =>
-    misreadStatementIds.has(statementId),
+  const misreadKeys = await pairEarlierReadings(
+    newTransfers,
+    storedTransfers,
+    earlierReadings,
+    pairedKeys,
   );
-  for (const [key] of await findDuplicatesByAmount(
-    filterUnpaired(newTransfers),
-    misreadTransfers,
-  ))
-    pairedKeys.add(key);
-  const [unpairedTransfer] = filterUnpaired(misreadTransfers);
-  if (unpairedTransfer) throw new OtherFormError(unpairedTransfer.day);
-  for (const { key, statementId } of storedTransfers)
-    if (pairedKeys.has(key) && !misreadStatementIds.has(statementId)) storedKeys.add(key);
-  const misreadKeys = storedTransfers
-    .filter(({ statementId }) => misreadStatementIds.has(statementId))
-    .map(({ key }) => key);
-  return { fresh: filterUnpaired(newTransfers), knownKeys: [...storedKeys], misreadKeys };
+  for (const { key } of storedTransfers)
+    if (pairedKeys.has(key) && !misreadKeys.has(key)) storedKeys.add(key);
+  return {
+    fresh: filterUnpaired(newTransfers),
+    knownKeys: [...storedKeys],
+    misreadKeys: [...misreadKeys],
+  };
 }

@@ -65,8 +65,8 @@ export interface TransferDoc extends ResourceDoc {
   /** The ids of the statements that were imported later and contain this transfer too. */
   alsoIn?: string[];
   /**
-   * Set if an earlier release read this transfer's payer and text from the wrong columns. It lists the later statements
-   * that contain the transfer with the correct values.
+   * Set if an earlier release read this transfer's payer and text incompletely or from the wrong columns. It lists the
+   * later statements that contain the transfer with the correct values.
    */
   rereadIn?: string[];
   /** A fingerprint of the bank's data, by which later imports recognise the transfer. It is unique within a building. */

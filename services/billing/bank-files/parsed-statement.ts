@@ -42,8 +42,8 @@ export interface Entry extends PaymentDetails {
   booking: StatementLine;
   /**
    * The values that are hashed into the transfer's key, by which later imports recognise the payment. Keys are stored,
-   * so the way in which these values are parsed must never change. Put improvements of the parsing into the other
-   * fields.
+   * so the way in which these values are parsed must not change, unless `known-transfers.ts` can pair the old reading
+   * with the new. Otherwise, put improvements of the parsing into the other fields.
    */
   identity: IdentityFields;
 }

@@ -1,4 +1,6 @@
 /** Detects the format of a statement file, or of the files in a ZIP archive, and parses it. */
+import type { AppError } from "#backbone/basics";
+import { decode } from "#shared/tables/encoding";
 import { isArchive, isWorkbook, unpackFiles } from "./archive.ts";
 import { CAMT_MESSAGE, parseCamt } from "./camt.ts";
 import { throwInvalidFile } from "./errors.ts";
@@ -39,9 +41,14 @@ function detectFormat(bytes: Buffer): FileFormat | undefined {
   return /^(?:\xEF\xBB\xBF)?:(?:20|25|60F|61):/m.test(head) ? "mt940" : undefined;
 }
 
-const parseStatements = (form: FileFormat, bytes: Buffer, file?: string): Statement[] =>
+const parseStatements = (
+  form: FileFormat,
+  bytes: Buffer,
+  encoding: string | undefined,
+  file?: string,
+): Statement[] =>
   form === "mt940"
-    ? parseMt940(decodeText(bytes), file)
+    ? parseMt940(decodeMt940(bytes, encoding, file), file)
     : parseCamt(decodeXml(bytes, file), file);
 
 /**
@@ -53,13 +60,18 @@ export async function readStatements(
   bytes: Buffer,
   settings: ExportSettings = { own: "", now: new Date() },
 ): Promise<ParsedFile> {
-  if (isArchive(bytes) && !(await isWorkbook(bytes))) return readArchive(bytes);
+  const { encoding } = settings.options ?? {};
+  if (isArchive(bytes) && !(await isWorkbook(bytes))) return readArchive(bytes, encoding);
   const form = isArchive(bytes) ? undefined : detectFormat(bytes);
-  if (form) return { form, statements: parseStatements(form, bytes), otherFiles: [] };
+  if (form)
+    return { form, statements: parseStatements(form, bytes, encoding), otherFiles: [] };
   return { form: "csv", otherFiles: [], ...(await readExport(bytes, settings)) };
 }
 
-async function readArchive(archive: Buffer): Promise<ParsedFile> {
+async function readArchive(
+  archive: Buffer,
+  encoding: string | undefined,
+): Promise<ParsedFile> {
   const statements: Statement[] = [];
   const otherFiles: string[] = [];
   let firstFormat: FileFormat | undefined;
@@ -76,7 +88,7 @@ async function readArchive(archive: Buffer): Promise<ParsedFile> {
         1,
         "The archive has both CAMT and MT940, and a payment in both would be booked twice. Send one form.",
       );
-    for (const statement of parseStatements(form, bytes, name))
+    for (const statement of parseStatements(form, bytes, encoding, name))
       statements.push(statement);
   }
   const form =
@@ -89,12 +101,11 @@ async function readArchive(archive: Buffer): Promise<ParsedFile> {
   return { form, statements, otherFiles };
 }
 
-/** Decodes the bytes as UTF-8, or as Windows-1252 if that fails. Banks use either encoding without declaring it. */
-function decodeText(bytes: Buffer): string {
+function decodeMt940(bytes: Buffer, encoding?: string, file?: string): string {
   try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("windows-1252").decode(bytes);
+    return decode(bytes, encoding).text;
+  } catch (error) {
+    return throwInvalidFile(file, 1, (error as AppError).message, "ENCODING_UNKNOWN");
   }
 }
 
@@ -107,6 +118,10 @@ function decodeXml(bytes: Buffer, file: string | undefined): string {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    return throwInvalidFile(file, 1, `This is no text in ${encoding}.`);
+    return throwInvalidFile(
+      file,
+      1,
+      `This is no text in ${encoding}. Download the file from the bank again, and send it unchanged.`,
+    );
   }
 }

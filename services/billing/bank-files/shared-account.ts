@@ -7,11 +7,12 @@ import type { Tx } from "#backbone";
 import { CHUNK_SIZE } from "#backbone/basics";
 import { billingSettings, findSettings } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
-import { findSameTypeDuplicates } from "./duplicates.ts";
+import { findDuplicatesByAmount, findSameTypeDuplicates } from "./duplicates.ts";
 import { BookedElsewhereError } from "./errors.ts";
 import type { TransferDoc } from "./model.ts";
 import { sumAmounts } from "./parsed-statement.ts";
-import { bankAccounts, transfers } from "./repository.ts";
+import { bankAccounts, statements, transfers } from "./repository.ts";
+import { EARLIER_LAYOUT } from "./table/layout.ts";
 
 /** A building that has the same bank account as the building being processed. */
 export type NeighbourBuilding = Pick<SettingsDoc, "_id" | "house">;
@@ -88,9 +89,17 @@ export async function linkSharedCopies(
   if (!firstTransfer || otherBuildings.length === 0) return newTransfers;
   const buildingIds = [firstTransfer.buildingId, ...otherBuildings.map(({ _id }) => _id)];
   await lockSharedAccount(tx, buildingIds);
+  const earlierTableIds =
+    firstTransfer.form === "csv"
+      ? await statements(tx).distinct("_id", {
+          buildingId: { $in: buildingIds },
+          layout: EARLIER_LAYOUT,
+        })
+      : [];
   return assignEntryKeys(
     newTransfers,
     await loadSimilarTransfers(tx, buildingIds, newTransfers),
+    new Set(earlierTableIds.map(String)),
   );
 }
 
@@ -101,10 +110,12 @@ export async function linkSharedCopies(
  * @param newTransfers transfers of one building
  * @param storedTransfers the other transfers of that building, and the transfers of the buildings that share its bank
  * account
+ * @param earlierTableIds the statements of which an earlier release may have read less than the new transfers have
  */
 export async function assignEntryKeys(
   newTransfers: readonly TransferDoc[],
   storedTransfers: readonly TransferDoc[],
+  earlierTableIds: ReadonlySet<string> = new Set(),
 ): Promise<readonly TransferDoc[]> {
   const [firstTransfer] = newTransfers;
   if (!firstTransfer) return newTransfers;
@@ -117,20 +128,24 @@ export async function assignEntryKeys(
     storedTransfers.map((transfer) => [getEntryKey(transfer), transfer]),
   );
   for (const key of usedKeys) unlinkedCopies.delete(key);
-  const unmatchedTransfers = newTransfers.filter(
-    ({ key }) => !unlinkedCopies.delete(key),
-  );
-  const pairs = await findSameTypeDuplicates(
-    unmatchedTransfers.map((transfer) => ({ ...transfer, key: transfer._id })),
-    // Keep a copy's bank reference (in `booking`) only if the copy has the same file format (`form`), because
-    // references from different formats can't be compared.
-    [...unlinkedCopies].map(([key, { booking, ...fields }]) => ({
-      ...fields,
-      key,
-      ...(booking && fields.form === firstTransfer.form && { booking }),
-    })),
-    new Set(),
-  );
+  const unmatchedTransfers = newTransfers
+    .filter(({ key }) => !unlinkedCopies.delete(key))
+    .map((transfer) => ({ ...transfer, key: transfer._id }));
+  // Keep a copy's bank reference (in `booking`) only if the copy has the same file format (`form`), because references
+  // from different formats can't be compared.
+  const copies = [...unlinkedCopies].map(([key, { booking, ...fields }]) => ({
+    ...fields,
+    key,
+    ...(booking && fields.form === firstTransfer.form && { booking }),
+  }));
+  const pairs = await findSameTypeDuplicates(unmatchedTransfers, copies, new Set());
+  for (const [key, otherKey] of await findDuplicatesByAmount(
+    unmatchedTransfers.filter(({ key }) => !pairs.has(key)),
+    copies.filter(
+      ({ key, statementId }) => !pairs.has(key) && earlierTableIds.has(statementId),
+    ),
+  ))
+    pairs.set(key, otherKey);
   return newTransfers.map((transfer) => {
     const entryKey =
       pairs.get(transfer._id) ?? (usedKeys.has(transfer.key) ? transfer._id : undefined);

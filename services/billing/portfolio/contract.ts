@@ -7,6 +7,7 @@ import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import { command, described, Id, line, nullable, patterned } from "#shared/fields";
 import { FileName, Sha256 } from "#shared/files/file-links";
+import { tableOptions } from "#shared/tables/schemas";
 import {
   MAX_FILE_BYTES,
   TransferSchema,
@@ -150,7 +151,11 @@ export const portfolioActions = {
     summary:
       "Find out which of the caller's buildings use the bank accounts in a statement file. Nothing is stored",
     access: "manager",
-    params: { name: Type.Optional(FileName), sha256: Sha256 },
+    params: {
+      name: Type.Optional(FileName),
+      sha256: Sha256,
+      encoding: tableOptions.encoding,
+    },
     result: Type.Object({
       accounts: Type.Array(
         Type.Object({
@@ -168,7 +173,7 @@ export const portfolioActions = {
     }),
     rest: {
       ...command("/statements/locate"),
-      query: ["name"],
+      query: ["name", "encoding"],
       perMinute: 120,
       upload: { maxBytes: MAX_FILE_BYTES },
     },

@@ -12,7 +12,6 @@ import {
 import { assertSafeJson } from "./json-guard.ts";
 import { parseMediaType } from "./media-type.ts";
 import { type FormFile, isForm, readForm } from "./multipart.ts";
-import { describeNonUtf8 } from "./text-bytes.ts";
 
 const JSON_TYPE = /^application\/(json|[\w.+-]+\+json)$/;
 
@@ -69,11 +68,9 @@ export function createJsonReader(
  * @throws MalformedBodyError if they are not UTF-8, or contain anything else
  */
 export function parseJson(bytes: Buffer): object {
-  const wrongFormat = describeNonUtf8(bytes);
-  if (wrongFormat !== undefined)
-    throw new MalformedBodyError(`The body is ${wrongFormat}. Send JSON in UTF-8.`);
+  const text = decodeUtf8(bytes);
   try {
-    const body: unknown = JSON.parse(new TextDecoder().decode(bytes));
+    const body: unknown = JSON.parse(text);
     if (typeof body === "object" && body !== null) return body;
   } catch {
     // Falls through, so that invalid JSON gets the same error as a JSON value that is not an object.
@@ -99,21 +96,15 @@ export async function assertNoBody(
 
 type TextBody = Omit<NonNullable<RestDef["textBody"]>, "field">;
 
-/** A body that is not UTF-8 text, such as a spreadsheet or a file in Windows-1252. */
-export interface BinaryBody {
-  base64: string;
-  /** The charset that the client has declared, if it is not UTF-8. */
-  charset: string | undefined;
-}
-
 type ReadText = (
   req: IncomingMessage,
   res: ServerResponse,
-) => Promise<string | BinaryBody | undefined>;
+) => Promise<string | undefined>;
 
 /**
  * Returns a function that reads a body with one of the given media types, or the file in a form if the route accepts
- * forms. For any other media type, the function returns undefined.
+ * forms. The function returns the text, or base64 if the route has `otherBytes`. For any other media type, it returns
+ * undefined.
  */
 export function createTextReader({
   types,
@@ -122,39 +113,29 @@ export function createTextReader({
   otherBytes,
 }: TextBody): ReadText {
   const readBytes = createBytesReader(maxBytes);
-  // If the route also accepts binary bodies (`otherBytes`), the content decides whether the body is text. The headers
-  // don't decide, because clients often declare a wrong type or charset.
-  const toTextOrBinary = (content: Buffer, charset?: string): string | BinaryBody =>
-    otherBytes && describeNonUtf8(content) !== undefined
-      ? { base64: content.toString("base64"), charset }
-      : decodeUtf8(content);
+  const toParam = (content: Buffer): string =>
+    otherBytes ? content.toString("base64") : decodeUtf8(content);
   /**
    * Reads the body of one request.
    * @throws MalformedBodyError or BodyTooLargeError
    * @throws UnsupportedMediaTypeError if the route needs UTF-8 and another charset is declared
    */
   return async (req, res) => {
-    if (form && isForm(req))
-      return toTextOrBinary((await readForm(req, maxBytes)).content);
-    const { type, charset, isUtf8 } = parseMediaType(req);
+    if (form && isForm(req)) return toParam((await readForm(req, maxBytes)).content);
+    const { type, isUtf8 } = parseMediaType(req);
     if (!types.some((acceptedType) => type.startsWith(acceptedType))) return undefined;
     if (!types.some((acceptedType) => acceptedType === type) || !(isUtf8 || otherBytes))
       throw new UnsupportedMediaTypeError(types);
-    return toTextOrBinary(await readBytes(req, res), isUtf8 ? undefined : charset);
+    return toParam(await readBytes(req, res));
   };
 }
 
-/**
- * Decodes the content as UTF-8 text.
- * @throws MalformedBodyError if it has another format. The message names that format, and says how to convert the file.
- */
 function decodeUtf8(content: Buffer): string {
-  const wrongFormat = describeNonUtf8(content);
-  if (wrongFormat !== undefined)
-    throw new MalformedBodyError(
-      `The file is ${wrongFormat}. Save it as "CSV UTF-8" and send it again.`,
-    );
-  return new TextDecoder("utf-8").decode(content);
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(content);
+  } catch {
+    throw new MalformedBodyError("The body is not valid UTF-8. Send it in UTF-8.");
+  }
 }
 
 type ReadFile = (req: IncomingMessage, res: ServerResponse) => Promise<FormFile>;

@@ -9,13 +9,13 @@ import type { Route } from "../routes.ts";
 import type { ApiRequest } from "./api-request.ts";
 import {
   assertNoBody,
-  type BinaryBody,
   createFileReader,
   createJsonReader,
   createTextReader,
 } from "./body.ts";
 import { assembleParams } from "./input.ts";
-import type { FormFile } from "./multipart.ts";
+import { parseMediaType } from "./media-type.ts";
+import { type FormFile, isForm } from "./multipart.ts";
 
 export interface RequestInput {
   rawParams: Record<string, unknown>;
@@ -45,23 +45,24 @@ export function createInputReader(route: Route, bodyLimit: number): InputReader 
       search: getQueryString(req.originalUrl),
       body,
     });
-    if (textBody && text !== undefined) addText(rawParams, textBody, text);
+    if (textBody && text !== undefined)
+      rawParams[(textBody.otherBytes ?? textBody).field] = text;
+    addCharset(rawParams, route, req);
     addHeaders(rawParams, route, req);
     if (upload && file) await addFile(rawParams, file);
     return { rawParams, file };
   };
 }
 
-function addText(
+/** Makes the body's charset the default of the parameter `encoding`. A form's charset says nothing about its file. */
+function addCharset(
   rawParams: RequestInput["rawParams"],
-  { field, otherBytes }: NonNullable<Route["textBody"]>,
-  text: string | BinaryBody,
+  route: Route,
+  req: IncomingMessage,
 ): void {
-  if (typeof text === "string") rawParams[field] = text;
-  else if (otherBytes) {
-    rawParams[otherBytes.field] = text.base64;
-    if (text.charset) rawParams[otherBytes.charset] ??= text.charset;
-  }
+  if (!route.inQuery.includes("encoding")) return;
+  const { charset, isUtf8 } = parseMediaType(req);
+  if (!isUtf8 && !isForm(req)) rawParams.encoding ??= charset;
 }
 
 function addHeaders(

@@ -17,6 +17,7 @@ import { createFinding, type Finding } from "./findings.ts";
 import { readFloor } from "./floors.ts";
 import type { Cell } from "./grid.ts";
 import {
+  countDecimalPlaces,
   detectDecimalMark,
   parseNumberText,
   scaleToInteger,
@@ -177,6 +178,16 @@ const createAmountReader: CellReaderFactory<number> = (column, options) => {
     decimalPlaces,
     invalidAmountError,
   );
+  // A calculated amount is rounded only if its format shows exactly the cents. A format without them would change the
+  // amount, for example from 40.20 to 40.
+  const roundToCents = (cell: Cell): Cell => {
+    if (!cell.calculated) return cell;
+    const { exact, shown } = cell.calculated;
+    return {
+      ...cell,
+      number: countDecimalPlaces(shown) === decimalPlaces ? shown : exact,
+    };
+  };
   return (cell) =>
     cell.merged
       ? {
@@ -185,7 +196,7 @@ const createAmountReader: CellReaderFactory<number> = (column, options) => {
             "is merged with the cell above, and would count twice",
           ),
         }
-      : read(cell);
+      : read(roundToCents(cell));
 };
 
 const createDateReader: CellReaderFactory<string> = (

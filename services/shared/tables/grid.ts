@@ -8,6 +8,11 @@ export interface Cell {
   text: string;
   /** The value of a numeric cell in an .xlsx file, such as `1234.5`. Its format doesn't depend on the country. */
   number?: string;
+  /**
+   * The value of a numeric cell before and after its format has rounded it, such as `206.1975` and `206.20`. It is set
+   * only if the value was calculated, and the format has a fixed number of decimals.
+   */
+  calculated?: { exact: string; shown: string };
   /** The value of a date cell in an .xlsx file, such as `2026-03-31`. */
   day?: string;
   /** The error if the cell has no usable value, for example because its formula has failed. */
@@ -28,6 +33,12 @@ export const trimInvisible = createTrimmer("\\s\\p{Cf}");
 
 export const listFilledCells = ({ cells }: Line): Cell[] =>
   cells.filter((cell) => cell !== undefined);
+
+/** Returns whether an empty line lies between two rows. A CSV row with line breaks has the number of its last line. */
+export function followsEmptyLine(row: Line, previousRow: Line): boolean {
+  const texts = listFilledCells(row).map(({ text }) => text);
+  return row.line - previousRow.line > texts.join().split("\n").length;
+}
 
 /** Converts a column's index to its letter in a spreadsheet, such as 0 to `A` and 26 to `AA`. */
 export const toColumnLetter = (columnIndex: number): string =>

@@ -2,12 +2,12 @@
 
 import { fold } from "../text/fold.ts";
 import { createFinding, type Finding } from "./findings.ts";
-import { type Cell, type Line, listFilledCells } from "./grid.ts";
+import { type Cell, followsEmptyLine, type Line, listFilledCells } from "./grid.ts";
 import type { Header } from "./header.ts";
 import { detectDecimalMark, parseNumberText, toDecimal } from "./numbers.ts";
 
 const SUM_WORDS =
-  "(grand |sub-?)?totals?|sum|(gesamt|zwischen|end)?summen?|(ins)?gesamt|разом|всього|усього|сума|підсумок|σ|∑";
+  "(grand |sub-?)?totals?|sum|(gesamt|zwischen|end)?summen?|(ins)?gesamt|umsatztotal|разом|всього|усього|сума|підсумок|σ|∑";
 const SUM_LABEL = new RegExp(`^(${SUM_WORDS}) ?:?$`);
 const SUM_LABEL_WITH_TEXT = new RegExp(
   `^(${SUM_WORDS})[ :]|^\\d+ (units|flats|apartments|wohnungen|einheiten|квартири?)$`,
@@ -104,6 +104,6 @@ function isRemark(line: Line, previousLine: Line): boolean {
   return (
     NOTE.test(text) ||
     HORIZONTAL_RULE.test(text) ||
-    (line.line > previousLine.line + 1 && text.split(" ").length >= MIN_REMARK_WORDS)
+    (followsEmptyLine(line, previousLine) && text.split(" ").length >= MIN_REMARK_WORDS)
   );
 }

@@ -3,7 +3,7 @@
 import { excerpt } from "#backbone/basics";
 import { TooMuchWorkError } from "../workers/errors.ts";
 import { type CsvCandidate, countLines, listCsvCandidates } from "./csv.ts";
-import { decode } from "./encoding.ts";
+import { createEncodingError, decode } from "./encoding.ts";
 import { MalformedBodyError } from "./errors.ts";
 import { createFinding, toLeftOut } from "./findings.ts";
 import { createOptionError, type Line, listFilledCells } from "./grid.ts";
@@ -37,7 +37,7 @@ const UNSUPPORTED_FORMATS: Readonly<Record<string, string>> = {
 export async function openTable(
   file: string | Buffer,
   finder: HeaderFinder,
-  { encoding, country, sheet }: TableOptions,
+  { encoding, sheet }: TableOptions,
   maxLines: number,
 ): Promise<OpenedTable> {
   const checkLength = (lines: number): void => {
@@ -55,7 +55,12 @@ export async function openTable(
     throw new MalformedBodyError(
       `The file is ${UNSUPPORTED_FORMATS[signature]}. Save the table as .xlsx or "CSV UTF-8" and send it again.`,
     );
-  const decoded = decode(bytes, encoding, country);
+  const decoded = decode(bytes, encoding);
+  // UTF-16 can pass for another encoding, and then has a zero next to each letter.
+  if (decoded.text.includes("\0"))
+    throw createEncodingError(
+      `must be utf-16, or the file is damaged: it can't be read as ${decoded.encoding}, because it has zero bytes`,
+    );
   checkLength(countLines(decoded.text));
   const { csv, header } = listCsvCandidates(decoded.text)
     .map((candidate): { csv: CsvCandidate; header: Header } => ({

@@ -39,7 +39,7 @@ export const tableOptions = {
   ),
   encoding: stringOption(
     40,
-    "The encoding of a CSV file that is not in Unicode. By default, the charset of the Content-Type header is used, or the encoding is detected.",
+    "The encoding of a CSV or MT940 file. The default is the charset of the Content-Type header, or else UTF-8.",
     "windows-1252",
   ),
   country: Type.Optional(Country),
@@ -50,8 +50,8 @@ type Options = Static<TObject<typeof tableOptions>>;
 export type TableOptions = { [K in keyof Options]?: Options[K] | undefined };
 
 /**
- * Returns the schemas of the two parameters that can carry the uploaded file. The gateway puts UTF-8 text into `csv`,
- * and any other content into `file`, in base64.
+ * Returns the schemas of the two parameters that can carry the uploaded file. The gateway puts it into `file`, in
+ * base64. A caller of the action may send text in `csv` instead.
  */
 export const buildFileParams = (maxBytes: number) => ({
   csv: Type.Optional(Type.String({ maxLength: maxBytes })),
@@ -70,7 +70,7 @@ export const buildTableBody = (maxBytes: number) =>
     field: "csv",
     maxBytes,
     form: true,
-    otherBytes: { field: "file", charset: "encoding" },
+    otherBytes: { field: "file" },
   }) as const;
 
 const code = Type.Optional(

@@ -1,6 +1,6 @@
 /** Converts the raw content of a cell in an .xlsx file to the text and value that the user sees in the cell. */
 
-import { format, getFormatDateInfo, getFormatInfo } from "numfmt";
+import { format, getFormatDateInfo, getFormatInfo, round } from "numfmt";
 import { createFinding } from "./findings.ts";
 import { type Cell, trimInvisible } from "./grid.ts";
 
@@ -8,6 +8,8 @@ export interface RawCell {
   type: string;
   /** The cell's raw value. It is absent for a blank cell, and for a formula that was never calculated. */
   value?: string;
+  /** The text that is stored in the cell itself. Some programs write it in addition to `value`. */
+  inlineText?: string;
   isFormula?: true;
   /** The cell's number format, such as `dd.mm.yyyy`. */
   numberFormat: string;
@@ -20,11 +22,14 @@ const MAC_EPOCH_OFFSET_DAYS = 1_462;
  * format, it is rounded to the displayed places.
  */
 const MAX_TYPED_DECIMALS = 6;
+/** The largest floating-point error of a sum or difference of amounts below ten million. */
+const MAX_NOISE = 1e-8;
 const FORMAT_OPTIONS = { throws: false, nbsp: false };
 
 export function convertCell(rawCell: RawCell, is1904: boolean): Cell | undefined {
-  const { type, value = "", isFormula, numberFormat } = rawCell;
-  const text = trimInvisible(unescapeText(value));
+  const { value = "", inlineText, isFormula } = rawCell;
+  const type = inlineText ? "inlineStr" : rawCell.type;
+  const text = trimInvisible(unescapeText(inlineText || value));
   if (isFormula && text === "" && type !== "str")
     return {
       text: "=",
@@ -43,7 +48,7 @@ export function convertCell(rawCell: RawCell, is1904: boolean): Cell | undefined
   if (type === "b") return { text: text === "1" ? "TRUE" : "FALSE" };
   const number = Number(text);
   return type === "n" && Number.isFinite(number)
-    ? convertNumberCell(number, numberFormat, is1904)
+    ? convertNumberCell(number, rawCell, is1904)
     : { text };
 }
 
@@ -53,7 +58,22 @@ const unescapeText = (text: string): string =>
     String.fromCharCode(Number.parseInt(code, 16)),
   );
 
-function convertNumberCell(value: number, numberFormat: string, is1904: boolean): Cell {
+/**
+ * Removes floating-point noise. Rounding to the 15 digits of spreadsheet programs is not enough after a subtraction:
+ * 2750.35 - 2710.15 is stored as 40.1999999999998.
+ */
+function removeNoise(value: number): number {
+  const shortValue = Number(value.toFixed(4));
+  return Math.abs(value - shortValue) < MAX_NOISE
+    ? shortValue
+    : Number(value.toPrecision(15));
+}
+
+function convertNumberCell(
+  value: number,
+  { numberFormat, isFormula }: RawCell,
+  is1904: boolean,
+): Cell {
   const { type, isDate, isPercent, maxDecimals } = getFormatInfo(numberFormat);
   if (isDate && getFormatDateInfo(numberFormat).type !== "time") {
     const day = format(
@@ -63,15 +83,12 @@ function convertNumberCell(value: number, numberFormat: string, is1904: boolean)
     );
     return { text: day, day };
   }
-  // The value is rounded to the 15 digits with which spreadsheet programs calculate, to remove floating-point noise.
-  const preciseValue = Number((isPercent ? value * 100 : value).toPrecision(15));
+  const preciseValue = removeNoise(isPercent ? value * 100 : value);
   const hasFixedDecimals = ["number", "grouped", "percent", "currency"].includes(type);
-  const wasTypedByHand =
-    preciseValue === Number(preciseValue.toFixed(MAX_TYPED_DECIMALS));
-  const number =
-    hasFixedDecimals && !wasTypedByHand
-      ? preciseValue.toFixed(maxDecimals)
-      : String(preciseValue);
+  const isLong = preciseValue !== Number(preciseValue.toFixed(MAX_TYPED_DECIMALS));
+  const exact = String(preciseValue);
+  const shown = round(preciseValue, maxDecimals).toFixed(maxDecimals);
+  const number = hasFixedDecimals && isLong ? shown : exact;
   // The text uses the cell's number format where that format matters. For example, the flat 007 is stored as 7, and
   // only its format has the zeros.
   const usesDisplayFormat = type === "number" || isPercent || isDate;
@@ -80,5 +97,6 @@ function convertNumberCell(value: number, numberFormat: string, is1904: boolean)
       ? trimInvisible(format(numberFormat, value, FORMAT_OPTIONS))
       : number,
     number,
+    ...(hasFixedDecimals && (isFormula || isLong) && { calculated: { exact, shown } }),
   };
 }

@@ -164,7 +164,7 @@ async function readLines(workbook: Workbook, path: string): Promise<Line[]> {
       rawCell = { type: t, numberFormat: workbook.numberFormats[Number(s)] ?? "General" };
     },
     close(tag, text) {
-      if (tag === "t") rawCell.value = (rawCell.value ?? "") + text;
+      if (tag === "t") rawCell.inlineText = (rawCell.inlineText ?? "") + text;
       if (tag === "v" && text !== "")
         rawCell.value = rawCell.type === "s" ? getSharedString(workbook, text) : text;
       const cell = tag === "c" && convertCell(rawCell, workbook.is1904);

@@ -168,15 +168,25 @@ describe("contact list", () => {
 
   const named = 'email,unit\nq@example.com,"Ü 2, left"\n';
   it.each<[string, Buffer]>([
-    ["Windows-1252", Buffer.from(named, "latin1")],
-    ["UTF-16", Buffer.from(`\uFEFF${named}`, "utf16le")],
-    ["UTF-16 without a mark", Buffer.from(named, "utf16le")],
-  ])("imports a CSV encoded in %s", async (_, bytes) => {
-    expect(await csv(bytes, "", "application/vnd.ms-excel")).toMatchObject({
-      status: 200,
-      body: { imported: 1, rejected: [] },
-    });
-  });
+    ["windows-1252", Buffer.from(named, "latin1")],
+    ["utf-16", Buffer.from(`\uFEFF${named}`, "utf16le")],
+  ])(
+    "imports a CSV in %s only if the query or the charset names that encoding",
+    async (encoding, bytes) => {
+      const question = { status: 422, body: { errors: [{ code: "ENCODING_UNKNOWN" }] } };
+      const type = `text/csv; charset=${encoding}`;
+      expect(await csv(bytes, "", "application/vnd.ms-excel")).toMatchObject(question);
+      expect(await csv(named, "", type)).toMatchObject(question);
+      expect(await csv(bytes, `?encoding=${encoding}`)).toMatchObject({
+        status: 200,
+        body: { imported: 1, rejected: [] },
+      });
+      expect(await csv(bytes, "", type)).toMatchObject({
+        status: 200,
+        body: { rejected: [] },
+      });
+    },
+  );
 
   it.each([
     ["a damaged workbook", "504b030414000600", /damaged.*\.xlsx/],

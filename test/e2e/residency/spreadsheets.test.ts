@@ -154,7 +154,10 @@ it("imports of charges and bank statements accept options as query parameters, a
   await send("import", "Wohnung;Eigentümer\nC1;Cem Test");
   const due = `${new Date().getFullYear() + 1}-01-31`;
   const charges = Buffer.from(`Objekt;Text;Betrag;Fällig\nC1;Key;11,90;${due}`, "latin1");
-  await send("charges/import?columns=unit:Objekt&taxRate=1900", charges);
+  await send(
+    "charges/import?columns=unit:Objekt&taxRate=1900&encoding=windows-1252",
+    charges,
+  );
   expect((await manager.get("/invoices?status=draft,issued")).body.items).toMatchObject([
     { buyer: { name: "Cem Test" }, total: 1_190, tax: 190 },
   ]);
@@ -164,8 +167,8 @@ it("imports of charges and bank statements accept options as query parameters, a
     manager.call(
       "POST",
       `${building}/statements?name=a.csv${query}`,
-      Buffer.from("Wann;Betrag\n2.5.25;12,50"),
-      { "content-type": "text/csv" },
+      Buffer.from("Wann;Betrag;Text\n2.5.25;12,50;März", "latin1"),
+      { "content-type": "text/csv; charset=windows-1252" },
     );
   const { body } = await rest.ok(422, upload(""));
   expect(body.table.columns[0]).toMatchObject({ samples: ["2.5.25"] });

@@ -233,7 +233,13 @@ describe("overlapping CSV exports", () => {
     await upload(file, { columns: "ignore:B,ignore:C,ignore:D" });
     await db
       .collection("statements")
-      .updateMany({ buildingId }, { $unset: { marksOverlaps: "", mapping: "" } });
+      .updateMany(
+        { buildingId },
+        {
+          $set: { layout: "day:buchungstag" },
+          $unset: { marksOverlaps: "", mapping: "" },
+        },
+      );
     await expect(upload(file.replace("250", "-250"))).rejects.toMatchObject({
       code: "STATEMENT_OTHER_FORM",
     });

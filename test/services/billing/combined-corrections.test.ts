@@ -210,7 +210,13 @@ describe("bank files that cover the same day", () => {
     const misread = await upload(file, { columns: "ignore:B,ignore:C,ignore:D" });
     await billing.db
       .collection("statements")
-      .updateMany({ buildingId: id }, { $unset: { marksOverlaps: "", mapping: "" } });
+      .updateMany(
+        { buildingId: id },
+        {
+          $set: { layout: "day:buchungstag" },
+          $unset: { marksOverlaps: "", mapping: "" },
+        },
+      );
     const right = await upload(`${file}\n`);
     await withdraw(misread);
     expect(await call("billing.getStatement", { id: right.id })).toMatchObject({

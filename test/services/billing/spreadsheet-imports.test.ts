@@ -427,7 +427,7 @@ describe("importing a list of charges", () => {
       `A1;Wasser;0,00;15.04.${year};8400`,
       "Summe;;1.264,50;;",
     ].join("\r\n");
-    const file = Buffer.from(csv.replace(" €", ""), "latin1").toString("base64");
+    const file = Buffer.from(csv).toString("base64");
     const dryRun = await send({ file, dryRun: true });
     expect(dryRun).toMatchObject({
       runId: null,

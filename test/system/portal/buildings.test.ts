@@ -175,23 +175,27 @@ describeInChromium("a manager's work across buildings", () => {
     const entry = (name: string) => [
       { amount: "250.00", day: today, name, text: "Money" },
     ];
+    const dayBefore = new Date(Date.parse(today) - 86_400_000).toISOString().slice(0, 10);
     const files = {
       "lime.xml": camt(entry("Aunt Anna"), IBAN),
       "oak.xml": camt(entry("Uncle Bert"), OAK_IBAN),
+      "gas.csv": `IBAN;${OAK_IBAN}\nDatum;Name;Betrag\n${dayBefore};Gaswerk Köln;-5,00`,
       "other.xml": camt([], "DE75512108001245126199"),
     };
     await page.getByLabel("Bank files").setInputFiles(
       Object.entries(files).map(([name, text]) => ({
         name,
         mimeType: "text/xml",
-        buffer: Buffer.from(text),
+        buffer: Buffer.from(text, "latin1"),
       })),
     );
     await sees(page, "None of your buildings has this account");
+    await sees(page, "Köln");
     await button(page, "Book 2 statements").waitFor();
     await look(page, "all-statements");
-    await button(page, "Book 2 statements").click();
-    await page.getByText("Booked", { exact: true }).nth(1).waitFor();
+    await button(page, "Check again").click();
+    await button(page, "Book 3 statements").click();
+    await page.getByText("Booked", { exact: true }).nth(2).waitFor();
     await rest.settled();
     await link(page, "Transfers").click();
     await row(page, /Aunt Anna.*Lime/).waitFor();

@@ -41,6 +41,12 @@ describeInChromium("adding people to a building", () => {
     const office = await logIn(manager, "/app/people", { viewport: DESK });
     await link(office, "Import a list").click();
     await upload(office, "Eigentümer.csv", Buffer.from(LIST, "latin1"));
+    await office.getByRole("alert").getByText("is not in UTF-8").waitFor();
+    await office.getByLabel("Characters of the file").selectOption("windows-1251");
+    await office.getByText("Jьrgen").waitFor();
+    await office.getByLabel("Characters of the file").selectOption("windows-1252");
+    await office.getByText("Jürgen").waitFor();
+    await button(office, "Check again").click();
     await office.getByRole("alert").getByText("no column was found").waitFor();
     await row(office, "Nachname").getByText("Roth · Weiß · Bondar").waitFor();
     await look(office, "import-asks");

@@ -177,3 +177,100 @@ describe("unusual export layouts", () => {
     expect((await read(unsigned, "balance:D")).entries[1]?.amount).toBe(200);
   });
 });
+
+describe("the payer and the purpose in a bank export", () => {
+  const readTexts = async (lines: string[], columns?: string) =>
+    (await read(lines, columns)).entries.map(({ name, text }) =>
+      name ? `${name}: ${text}` : text,
+    );
+  const HEAD = "Datum;Buchungstext;Betrag Detail;Betrag;Saldo;Zahlungszweck";
+
+  it.each([
+    ["Notification text", "Ann"],
+    ["Booking text", "Ann"],
+    ["Payment purpose", "Ann"],
+    ["Bezeichnung", "Ann"],
+    ["Mitteilung / Referenz", "Ann"],
+    ["Name Auftraggeber / Begünstigter", "Ann: "],
+  ])("reads the column %s", async (heading, text) => {
+    expect(await readTexts([`Datum;${heading};Betrag`, "2.3.26;Ann;5,00"])).toEqual([
+      text,
+    ]);
+  });
+
+  it.each([
+    "Belastungsbetrag (EUR);Gutschriftsbetrag (EUR)",
+    "Belastung EUR;Gutschrift EUR",
+  ])("reads the amounts under %s", async (headings) => {
+    const { entries } = await read([
+      `Datum;${headings}`,
+      "Umsatztotal;2,00;5,00",
+      "2.3.26;;5,00",
+      "3.3.26;2,00;",
+    ]);
+    expect(entries.map(({ amount }) => amount)).toEqual([500, -200]);
+  });
+
+  it.each<[string, string[], string[]]>([
+    ["the type beside an empty purpose", ["2.3.26;Gutschrift;;5,00;;"], ["Gutschrift"]],
+    [
+      "the payer beside the purpose",
+      ["2.3.26;Gutschrift: Ann;;5,00;;Fee"],
+      ["Gutschrift: Ann Fee"],
+    ],
+    ["no bare type beside the purpose", ["2.3.26;SEPA Gutschrift;;5,00;;Fee"], ["Fee"]],
+    [
+      "the following rows",
+      [
+        "2.3.26;Ann;;5,00;;",
+        ";Elm Road 1;5,00;;;Fee",
+        ';"for all of March\nand April";;;;',
+        "3.3.26;Ben;;6,00;;",
+        ";Flat 2;;;;",
+      ],
+      ["Ann Elm Road 1 Fee for all of March and April", "Ben Flat 2"],
+    ],
+    ["the row below the only payment", ["2.3.26;Ann;;5,00;;", ";Fee;;;;"], ["Ann Fee"]],
+    [
+      "no footer after an empty line",
+      ["2.3.26;Ann;;5,00;;", "", ";Elm Bank;;;;"],
+      ["Ann"],
+    ],
+    [
+      "no footer in the column of days",
+      ["2.3.26;Ann;;5,00;;", "Elm Bank;Zurich;;;;"],
+      ["Ann"],
+    ],
+    [
+      "no footer of a table without continued rows",
+      ["2.3.26;Ann;;5,00;;", "3.3.26;Ben;;6,00;;", ";Without guarantee;;;;"],
+      ["Ann", "Ben"],
+    ],
+    ["no balance", ["2.3.26;Ann;;5,00;;", ";Schlusssaldo;;;9,00;"], ["Ann"]],
+  ])("takes into a payment's text %s", async (_, rows, texts) => {
+    expect(await readTexts([HEAD, ...rows])).toEqual(texts);
+  });
+
+  it.each([
+    ["Eingang", ";Ann LIME-17;3,00;;;", ";Ben;2,00;;;"],
+    ["Eingang", ";Ann LIME-17 EUR 3.00;;;;", ";Ben EUR 2.00;;;;"],
+    ["Gutschriften (2)", ";Ann LIME-17;;;;", ";Ben;;;;"],
+    ["Sammelgutschrift", ";Ann LIME-17;;;;", ";Ben;;;;"],
+  ])("gives the collective credit %s no text of its part %s", async (text, ...parts) => {
+    const { entries } = await read([HEAD, `2.3.26;${text};;5,00;9,00;`, ...parts]);
+    expect(entries).toMatchObject([{ amount: 500, text, unsplit: true }]);
+  });
+
+  it("asks for an unread column if a credit has neither a name nor a text", async () => {
+    const file = ["Datum;Betrag;Valuta;Whg;Angaben", "2.3.26;5,00;2.3.26;EUR;Ann"];
+    await expect(read(file)).rejects.toMatchObject({
+      data: {
+        errors: [{ code: "BANK_TEXT_COLUMN_MISSING", values: { columns: "E" } }],
+        table: { headerLine: 1 },
+      },
+    });
+    expect(await readTexts(file, "text:E")).toEqual(["Ann"]);
+    expect(await readTexts(file, "ignore:E")).toEqual([""]);
+    expect(await readTexts(["Datum;Betrag;Angaben", "2.3.26;-5,00;Gas"])).toEqual([""]);
+  });
+});

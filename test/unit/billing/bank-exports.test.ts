@@ -20,15 +20,16 @@ async function read(file: File, setting: Partial<ExportSettings> = {}) {
   const entries = statements.flatMap((statement) => statement.entries);
   return { ...table, entries, amounts: entries.map(({ amount }) => amount) };
 }
-async function importFile(file: File, own = IBAN, currency = "EUR") {
+async function importFile(file: File, own = IBAN, currency = "EUR", options = {}) {
   const statement = { _id: "s", buildingId: "b", createdAt: now };
   const { transfers, ...rest } = await transfersInFile(toBuffer(file), own, statement, {
     currency,
+    options,
   });
   return { ...rest, transfers: await unpackList(transfers) };
 }
-const readTransferKeys = async (file: File): Promise<string[]> =>
-  (await importFile(file)).transfers.map(({ key }) => key);
+const readTransferKeys = async (file: File, options = {}): Promise<string[]> =>
+  (await importFile(file, IBAN, "EUR", options)).transfers.map(({ key }) => key);
 const columns = (text: string) => ({ options: { columns: text } });
 
 describe("bank exports", () => {
@@ -59,7 +60,11 @@ describe("bank exports", () => {
     });
     const keys = await readTransferKeys(csv);
     expect(keys).toHaveLength(1);
-    expect(await readTransferKeys(Buffer.from(csv.join("\n"), "latin1"))).toEqual(keys);
+    expect(
+      await readTransferKeys(Buffer.from(csv.join("\n"), "latin1"), {
+        encoding: "windows-1252",
+      }),
+    ).toEqual(keys);
     expect(await readTransferKeys(sheet)).toEqual(keys);
   });
 
@@ -182,6 +187,17 @@ describe("ambiguous bank exports", () => {
     });
     const other = await read(["Datum;Betrag;Text", "02.03.2026;5,00;S"], { remembered });
     expect([other.amounts, other.mapping]).toEqual([[500], undefined]);
+  });
+
+  it("reuses a saved column mapping, but not a saved encoding", async () => {
+    const file = ["Datum;Betrag;Wofür", "02.03.2026;5,00;März"];
+    const bytes = Buffer.from(file.join("\n"), "latin1");
+    const options = { columns: "text:C", encoding: "windows-1252" };
+    const { mapping } = await read(bytes, { options });
+    expect(mapping.options).toEqual({ columns: "text:C" });
+    const remembered = { ...mapping, options };
+    expect((await read(file, { remembered })).entries).toMatchObject([{ text: "März" }]);
+    await expect(read(bytes, { remembered })).rejects.toThrow("encoding");
   });
 
   it("reuses a mapping saved for a file without headings, but not for a file with headings", async () => {

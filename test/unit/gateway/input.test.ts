@@ -241,7 +241,9 @@ describe("JSON bodies", () => {
   it("accepts only a JSON object in UTF-8, with or without a byte order mark", () => {
     expect(parseJson(Buffer.from('\ufeff{"name":"Größe"}'))).toEqual({ name: "Größe" });
     expect(() => parseJson(Buffer.from('{"name":"Größe"}', "latin1"))).toThrow("UTF-8");
-    expect(() => parseJson(Buffer.from('{"name":"x"}', "utf16le"))).toThrow("UTF-16");
+    expect(() => parseJson(Buffer.from('\ufeff{"name":"x"}', "utf16le"))).toThrow(
+      "UTF-8",
+    );
     for (const text of ["{", '"x"', "null", "5"])
       expect(() => parseJson(Buffer.from(text))).toThrow("must be a valid JSON object");
   });

@@ -37,15 +37,16 @@ describe("Content-Type with many parameters", () => {
   it.each(readers)(
     "the type %s on %s is checked only by its media type and charset",
     async (type, _, read, body) => {
-      expect(await read(createRequest(`${type}${padding};x`), response)).toBe("{}");
+      const content = body.otherBytes ? btoa("{}") : "{}";
+      expect(await read(createRequest(`${type}${padding};x`), response)).toBe(content);
       expect(
         await read(createRequest(`${type.toUpperCase()} ; Charset="UTF8"`), response),
-      ).toBe("{}");
+      ).toBe(content);
       const utf16Result = read(
         createRequest(`${type}${padding};charset=utf-16`),
         response,
       );
-      if (body.otherBytes) expect(await utf16Result).toBe("{}");
+      if (body.otherBytes) expect(await utf16Result).toBe(content);
       else await expect(utf16Result).rejects.toMatchObject({ status: 415 });
     },
   );

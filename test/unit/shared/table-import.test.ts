@@ -194,19 +194,31 @@ describe("CSV files", () => {
       Buffer.from("unit;payer\n1;\xce\xeb\xe5\xed\xe0", "latin1"),
       "Олена",
     ],
-  ])("detects the encoding %s", async (encoding, file, payer) => {
-    expect(await read(file)).toMatchObject({
-      report: { encoding },
-      rows: [{ values: { payer } }],
-    });
-  });
+    ["windows-1250", Buffer.from("unit;payer\n1;Dvo\xf8\xe1k", "latin1"), "Dvořák"],
+    ["macintosh", Buffer.from("unit;payer\r1;M\x9fller", "latin1"), "Müller"],
+    ["utf-16le", Buffer.from("unit;payer\n1;Ann", "utf16le"), "Ann"],
+  ])(
+    "reads a file in %s only if the request names that encoding",
+    async (encoding, file, payer) => {
+      await expect(read(file)).rejects.toMatchObject(
+        errorAt("/encoding", "can't be read as utf-8"),
+      );
+      expect(await read(file, { encoding })).toMatchObject({
+        report: { encoding },
+        rows: [{ values: { payer } }],
+      });
+    },
+  );
 
-  it("asks for the encoding if the text would be garbled", async () => {
-    const mac = Buffer.from("unit;payer\r1;M\x9fller", "latin1");
-    await expect(read(mac)).rejects.toMatchObject(errorAt("/encoding"));
-    expect(await readValues(mac, { encoding: "macintosh" })).toEqual([
-      { unit: "1", payer: "Müller" },
-    ]);
+  it("rejects a code page for a Unicode file, unless the file is plain ASCII", async () => {
+    const options = { encoding: "windows-1252" };
+    await expect(read(german, options)).rejects.toMatchObject(
+      errorAt("/encoding", "is in UTF-8"),
+    );
+    await expect(
+      read(Buffer.from(`\uFEFF${german}`, "utf16le"), options),
+    ).rejects.toMatchObject(errorAt("/encoding", "can't be read as windows-1252"));
+    expect(await readValues("unit\n1", options)).toEqual([{ unit: "1" }]);
   });
 
   it("reports every column and line that it skips", async () => {
@@ -423,4 +435,72 @@ describe(".xlsx workbooks", () => {
     const merged = workbook({ rows: [header, [1]], merges: ["A2:A9999999"] });
     await expect(read(merged)).rejects.toThrow(/1,000,000 cells/);
   });
+});
+
+describe("calculated cells in a workbook", () => {
+  const CENTS = "#,##0.00";
+  async function readCell(
+    heading: string,
+    value: number,
+    format: string,
+    isFormula = true,
+  ) {
+    const parts = workbookParts([
+      {
+        rows: [
+          ["unit", heading],
+          ["1", [value, format]],
+        ],
+      },
+    ]);
+    const path = "xl/worksheets/sheet1.xml";
+    if (isFormula) parts[path] = parts[path].replace('s="1">', 's="1"><f>A1</f>');
+    const [{ values, faults }] = (await read(zip(parts))).rows;
+    return values[heading] ?? faults[heading].code;
+  }
+
+  it.each([
+    [72.35 * 2.85, CENTS, 20_620],
+    [-72.35 * 2.85, "#,##0.00 €;[Red]-#,##0.00 €", -20_620],
+    [
+      72.35 * 2.85,
+      "_-* #,##0.00\\ €_-;\\-* #,##0.00\\ €_-;_-* \\-??\\ €_-;_-@_-",
+      20_620,
+    ],
+    [2.01 / 2, CENTS, 101],
+    [1000 / 3, CENTS, 33_333],
+    [2750.35 - 2710.15, "General", 4_020],
+    [2750.35 - 2710.15, "0", 4_020],
+    [0.3 - 0.1 - 0.2, "General", 0],
+    [1000 / 3, "General", "AMOUNT_INVALID"],
+    [1000 / 3, "0", "AMOUNT_INVALID"],
+    [1.234, "0.000", "AMOUNT_INVALID"],
+  ])(
+    "reads the formula result %d in the format %s as the amount %s",
+    async (value, format, amount) => {
+      expect(await readCell("amount", value, format)).toBe(amount);
+    },
+  );
+
+  it("rounds a pasted result, but rejects a typed fraction of a cent", async () => {
+    expect(await readCell("amount", 1000 / 3, CENTS, false)).toBe(33_333);
+    expect(await readCell("amount", 1.234, CENTS, false)).toBe("AMOUNT_INVALID");
+  });
+
+  it("keeps the hidden decimals of a share", async () => {
+    expect(await readCell("part", 72.35 * 2.85, CENTS)).toBe("206.1975");
+  });
+
+  it.each(["<v>24</v><is><t>25</t></is>", "<is><t>25</t></is><v>24</v>"])(
+    "reads only the text of a cell that also has a value: %s",
+    async (xml) => {
+      const rows = [
+        ["unit", "amount"],
+        ["1", { xml: ` t="inlineStr">${xml}` }],
+      ];
+      expect(await readValues(workbook({ rows }))).toEqual([
+        { unit: "1", amount: 2_500 },
+      ]);
+    },
+  );
 });

@@ -5,6 +5,7 @@
 import { createFinding } from "#shared/tables/findings";
 import { toColumnIndex } from "#shared/tables/grid";
 import { hasSecondValue } from "#shared/tables/read-table";
+import { isIban } from "../../basics/iban.ts";
 import { type BankTable, findColumn, type PaymentRow, throwInvalidLine } from "./rows.ts";
 import { suggestsDebit } from "./words.ts";
 
@@ -79,6 +80,36 @@ export function checkSigns(table: BankTable, paymentRows: readonly PaymentRow[])
         ),
       );
   }
+}
+
+/** Returns whether a cell has letters, and is neither a currency nor an IBAN. */
+const hasWord = (text = ""): boolean =>
+  /\p{L}/u.test(text) && !/^[A-Z]{3}$/.test(text) && !isIban(text);
+
+/** Rejects a table in which a credit has neither a name nor a text, while a column that is not read has words for it. */
+export function checkTextColumn(
+  { report }: BankTable,
+  paymentRows: readonly PaymentRow[],
+): void {
+  const blankCredits = paymentRows.filter(
+    ({ entries: [entry] }) => entry && entry.amount > 0 && !entry.name && !entry.text,
+  );
+  const columns = report.columns
+    .filter(({ readAs, code }) => !readAs && code !== "COLUMN_IGNORED")
+    .map(({ column }) => column)
+    .filter((column) => {
+      const index = toColumnIndex(column);
+      return blankCredits.some(({ cells }) => hasWord(cells[index]?.text));
+    });
+  if (columns.length > 0)
+    throwInvalidLine(
+      Math.max(1, report.headerLine),
+      createFinding(
+        "BANK_TEXT_COLUMN_MISSING",
+        `A credit has neither a name nor a text, which may be in column ${columns.join(" or ")}. Name each such column, as in columns=text:${columns[0]}, columns=name:${columns[0]} or columns=ignore:${columns[0]}.`,
+        { columns: columns.join(", ") },
+      ),
+    );
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 import type { Columns } from "#shared/tables/columns";
 import { isIban } from "../../basics/iban.ts";
-import { isBooked, isPending } from "./words.ts";
+import { isBooked, isCredit, isDebit, isPending } from "./words.ts";
 
 const hasDigit = (text: string): boolean => /\d/.test(text);
 
@@ -15,14 +15,16 @@ export const BANK_COLUMNS = {
       date completed (UTC), Buchungstag, Buchungsdatum, Buchung, boekingsdatum, boekdatum, date de comptabilisation,
       дата проведення, дата проводки`,
     fallbackHeadings: `date, transaction date, Datum, transactiedatum, дата, дата операції, дата і час операції`,
-    vagueHeadings: "value date, Valuta, Valutadatum, Wertstellung, Abschlussdatum",
+    vagueHeadings:
+      "value date, Valuta, Valutadatum, Wertstellung, Abschlussdatum, Transaktionsdatum",
     isPlausible: hasDigit,
   },
   amount: {
     type: "amount",
     headings:
       "Betrag, bedrag, montant, сума, сума в валюті картки, сума в валюті рахунку",
-    fallbackHeadings: "transaction amount, credit/debit amount, Umsatz, transactiebedrag",
+    fallbackHeadings:
+      "transaction amount, credit/debit amount, Umsatz, Transaktionsbetrag, transactiebedrag",
     vagueHeadings: "value",
     isPlausible: (text) => /^[^\d]{0,5}\d[\d,' ]*(?:\.\d\d?)?$/.test(text.slice(0, 30)),
   },
@@ -30,17 +32,21 @@ export const BANK_COLUMNS = {
     type: "amount",
     headings: `credit amount, paid in, money in, paid in (GBP), paid in (EUR), money in (GBP), money in (EUR), Haben,
       Gutschrift, Gutschrift CHF, Eingang, кредит, надходження`,
+    fallbackHeadings: "Gutschriftsbetrag, Gutschrift EUR, Gutschrift USD",
   },
   debit: {
     type: "amount",
     headings: `debit amount, paid out, money out, Soll, Belastung, Belastung CHF, Lastschrift, Ausgang, debet, дебет,
       списання`,
+    fallbackHeadings: "Belastungsbetrag, Belastung EUR, Belastung USD",
   },
   /** Says whether a row is a debit or a credit, in tables whose amounts have no sign. */
   direction: {
     type: "text",
     headings:
       "debit/credit, credit/debit, D/C, Dr/Cr, Soll/Haben, S/H, Soll/Haben-Kennzeichen, Af Bij",
+    vagueHeadings: "Belastung/Gutschrift, Debit/Kredit",
+    isPlausible: (text) => isDebit(text) || isCredit(text),
     keepsDash: true,
   },
   /** A fee that the bank charges on top of the row's amount. */
@@ -49,6 +55,7 @@ export const BANK_COLUMNS = {
     type: "amount",
     headings: `running balance, balance after transaction, Saldo, Saldo CHF, Saldo nach Buchung, Kontostand, Saldo na trn,
       Saldo na mutatie, залишок, залишок після операції, залишок на кінець періоду`,
+    fallbackHeadings: "Saldo EUR, Saldo USD",
   },
   currency: {
     type: "text",
@@ -60,6 +67,7 @@ export const BANK_COLUMNS = {
     headings: `counterparty, counter party, counterparty name, partner name, Name Zahlungsbeteiligter,
       Begünstigter/Zahlungspflichtiger, Begünstigter/Auftraggeber, Auftraggeber/Begünstigter, Auftraggeber/Empfänger,
       Empfänger/Auftraggeber, Empfänger/Zahlungspflichtiger, Sender/Empfänger, Naam tegenpartij, Naam/Omschrijving, Partnername,
+      Name Auftraggeber / Begünstigter, Name des Partners,
       Name Gegenkonto, nom contrepartie, nom de la contrepartie, назва кореспондента, найменування контрагента,
       кореспондент, контрагент, назва контрагента`,
     // "Name" is only a fallback heading for the other party. If the table also has a heading such as "counterparty",
@@ -89,16 +97,15 @@ export const BANK_COLUMNS = {
     headings: `description, transaction description, details, memo, narrative, reference, payment reference, purpose,
       Verwendungszweck, Vorgang/Verwendungszweck, Zahlungszweck, Beschreibung, Avisierungstext, Mitteilung, omschrijving,
       mededeling, mededelingen, betalingskenmerk, libellé, призначення платежу, деталі операції, опис операції,
-      VWZ, Verwendungszweckzeile, Zahlungsreferenz, gestructureerde mededeling, vrije mededeling, communication`,
+      VWZ, Verwendungszweckzeile, Zahlungsreferenz, gestructureerde mededeling, vrije mededeling, communication,
+      notification text, payment purpose, booking details, Bezeichnung, Mitteilung / Referenz, Buchungsdetails, Umsatztext`,
     allowsMultiple: true,
     joinsValues: true,
   },
-  /**
-   * The bank's own name for the type of transaction. It is used as the payment's text if the table has no text column.
-   */
+  /** The bank's own name for the type of transaction. Some banks write the payer or the purpose here too. */
   kind: {
     type: "text",
-    headings: "Buchungstext",
+    headings: "Buchungstext, booking text",
     fallbackHeadings: "transaction type, Umsatzart, mutatiesoort",
     vagueHeadings: "type",
   },

@@ -11,8 +11,14 @@ import { CurrencyMissingError } from "../../invoices/errors.ts";
 import { StatementInvalidError } from "../errors.ts";
 import type { Statement } from "../parsed-statement.ts";
 import { readBalanceLines, readBalances } from "./balances.ts";
-import { checkAmbiguousColumns, checkSigns, checkSingleExport } from "./checks.ts";
+import {
+  checkAmbiguousColumns,
+  checkSigns,
+  checkSingleExport,
+  checkTextColumn,
+} from "./checks.ts";
 import { BANK_COLUMNS } from "./columns.ts";
+import { describeLayout } from "./layout.ts";
 import { findAccount } from "./own-account.ts";
 import {
   type BankTable,
@@ -64,15 +70,6 @@ export interface TableImportInfo {
  */
 export const MAX_EXPORT_LINES = 250_000;
 
-const KEY_COLUMNS = ["day", "name", "payer", "payee", "iban", "text"];
-
-const describeLayout = ({ columns }: TableReport): string =>
-  columns
-    .filter(({ readAs }) => KEY_COLUMNS.includes(readAs ?? ""))
-    .map(({ readAs, heading, column }) => `${readAs}:${heading.toLowerCase() || column}`)
-    .sort()
-    .join();
-
 const isInputError = (error: unknown): error is AppError =>
   error instanceof InvalidInputError || error instanceof MalformedBodyError;
 
@@ -118,7 +115,12 @@ async function openTable(
   // therefore match any file, so first try to read the file without them.
   const withoutMapping = remembered.headings === "" ? await tryRead(options) : undefined;
   if (withoutMapping) return withoutMapping;
-  const withMapping = await tryRead({ ...remembered.options, ...options });
+  const withMapping = await tryRead({
+    ...remembered.options,
+    ...options,
+    // The next file may be in another encoding, which a remembered code page would garble.
+    encoding: options.encoding,
+  });
   return withMapping && withMapping[0].layout.headings === remembered.headings
     ? withMapping
     : readWithOptions(options);
@@ -159,24 +161,25 @@ export async function readExport(
   bytes: Buffer,
   settings: ExportSettings,
 ): Promise<{ statements: Statement[]; table: TableImportInfo }> {
-  const [table, { sheet: _, ...usedOptions }] = await openTable(bytes, settings).catch(
-    (error: unknown) => {
-      if (!isInputError(error)) throw error;
-      const [, line = 1] = /[Ll]ine (\d+)/.exec(error.message) ?? [];
-      const [firstFinding] = (error.data.errors ?? []) as Partial<Finding>[];
-      const { code = "BANK_FILE_INVALID", values } = firstFinding ?? {};
-      return attachTableToErrors(error.data.table, () =>
-        throwInvalidLine(
-          Number(line),
-          createFinding(
-            code === "COLUMN_MISSING" ? "BANK_DAY_COLUMN_MISSING" : code,
-            `It is not CAMT.052, CAMT.053, CAMT.054 or MT940. As a table: ${error.message}`,
-            values,
-          ),
+  const [table, { sheet: _, encoding: __, ...usedOptions }] = await openTable(
+    bytes,
+    settings,
+  ).catch((error: unknown) => {
+    if (!isInputError(error)) throw error;
+    const [, line = 1] = /[Ll]ine (\d+)/.exec(error.message) ?? [];
+    const [firstFinding] = (error.data.errors ?? []) as Partial<Finding>[];
+    const { code = "BANK_FILE_INVALID", values } = firstFinding ?? {};
+    return attachTableToErrors(error.data.table, () =>
+      throwInvalidLine(
+        Number(line),
+        createFinding(
+          code === "COLUMN_MISSING" ? "BANK_DAY_COLUMN_MISSING" : code,
+          `It is not CAMT.052, CAMT.053, CAMT.054 or MT940. As a table: ${error.message}`,
+          values,
         ),
-      );
-    },
-  );
+      ),
+    );
+  });
   const statements = attachTableToErrors(table.report, () =>
     buildStatements(table, settings),
   );
@@ -206,6 +209,7 @@ function buildStatements(
   if (!currency) throw new CurrencyMissingError();
   const paymentRows = parsePaymentRows(table, ownIban, currency);
   checkSigns(table, paymentRows);
+  if (!candidates) checkTextColumn(table, paymentRows);
   // If the file names no account, assume that it is the building's own. If `candidates` is set, the caller is still
   // searching for the file's building, so nothing is assumed.
   const defaultAccount =

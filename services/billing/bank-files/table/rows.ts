@@ -12,6 +12,7 @@ import { isIban, normalizeIban } from "../../basics/iban.ts";
 import { StatementInvalidError } from "../errors.ts";
 import type { Entry, PaymentDetails } from "../parsed-statement.ts";
 import type { BANK_COLUMNS } from "./columns.ts";
+import { findContinuations, isCollective } from "./continuation.ts";
 import {
   isAccountLabel,
   isBalance,
@@ -58,6 +59,7 @@ export const findColumn = ({ report }: BankTable, name: ColumnName) =>
   report.columns.find(({ readAs }) => readAs === name);
 
 const AMOUNT_COLUMNS = ["amount", "credit", "debit"] as const;
+const TEXT_COLUMNS = ["kind", "name", "payer", "payee", "text"];
 const CURRENCY_SYMBOLS: Readonly<Record<string, string>> = {
   "€": "EUR",
   "£": "GBP",
@@ -119,6 +121,9 @@ function readSignedAmount({ line, values }: BankRow, hasDirection: boolean): num
 const normalizeText = (text: string | undefined): string | null =>
   text?.normalize("NFC").replace(/\s+/g, " ") ?? null;
 
+const joinTexts = (texts: readonly (string | undefined)[]): string =>
+  normalizeText(texts.filter(Boolean).join(" ")) ?? "";
+
 /** The settings that apply to all rows of a table. */
 interface TableLayout {
   /** The building's IBAN. */
@@ -128,6 +133,8 @@ interface TableLayout {
   headingCurrency: string | undefined;
   /** The spreadsheet letter of each recognised column, by column name, such as `{ day: "A" }`. */
   letters: Partial<Record<string, string>>;
+  /** The indexes of the columns in which a following row may continue a payment's text. */
+  textColumns: number[];
 }
 
 function findSkipReason(
@@ -224,9 +231,29 @@ function readCurrency({ line, values }: BankRow, layout: TableLayout): string {
   return currency;
 }
 
-function buildEntries(row: BankRow, pending: boolean, layout: TableLayout): Entry[] {
+/**
+ * Matches a `kind` that says more than the type of transaction, such as `Gutschrift Auftraggeber: Ann Oak`. It has a
+ * colon or at least three words.
+ */
+const DESCRIPTIVE_KIND = /:| \S+ /;
+
+/**
+ * Returns the text of a payment's own row. A bare type such as `Gutschrift` is used only if there is no other text,
+ * because a credit and its reversal are paired by their equal texts.
+ */
+function readText({ values: { kind, text } }: BankRow, hasName: boolean): string {
+  const mayNamePayer = !hasName && DESCRIPTIVE_KIND.test(kind?.slice(0, 100) ?? "");
+  return joinTexts(!text || mayNamePayer ? [kind, text] : [text]);
+}
+
+function buildEntries(
+  row: BankRow,
+  continuation: readonly Line[],
+  pending: boolean,
+  layout: TableLayout,
+): Entry[] {
   const { values } = row;
-  const { ownIban, letters: columnLetters } = layout;
+  const { ownIban, letters: columnLetters, textColumns } = layout;
   const { day = null, fee } = values;
   const currency = readCurrency(row, layout);
   const buildEntry = (
@@ -257,20 +284,31 @@ function buildEntries(row: BankRow, pending: boolean, layout: TableLayout): Entr
   // names the other party in both directions.
   const partyName = amount > 0 && columnLetters.payer ? values.payer : values.payee;
   const iban = normalizeIban(values.iban ?? "");
-  const text = normalizeText(columnLetters.text ? values.text : values.kind) ?? "";
+  const name = normalizeText(values.name ?? partyName);
+  const text = readText(row, name !== null);
+  // The parts of a collective payment are left out, so that one payer's reference doesn't claim the whole sum.
+  const unsplit = isCollective({ text, amount }, continuation, textColumns);
+  const furtherTexts = (unsplit ? [] : continuation).flatMap(({ cells }) =>
+    textColumns.map((index) => cells[index]?.text),
+  );
   const payment = buildEntry(
     amount,
     {
-      name: normalizeText(values.name ?? partyName),
+      name,
       iban: iban !== ownIban && isIban(iban) ? iban : null,
-      text,
+      text: joinTexts([text, ...furtherTexts]),
     },
     values.returnReason !== undefined || isReversal(values.kind),
   );
+  payment.unsplit = unsplit;
   if (!fee) return [payment];
   return [
     payment,
-    buildEntry(-Math.abs(fee), { name: null, iban: null, text: `Fee: ${text}` }),
+    buildEntry(-Math.abs(fee), {
+      name: null,
+      iban: null,
+      text: `Fee: ${readText(row, true)}`,
+    }),
   ];
 }
 
@@ -293,14 +331,33 @@ export function parsePaymentRows(
     ownIban,
     currency,
     letters: columnLetters,
+    textColumns: table.report.columns
+      .filter(({ readAs }) => TEXT_COLUMNS.includes(readAs ?? ""))
+      .map(({ column }) => toColumnIndex(column)),
     headingCurrency: findHeadingCurrency(table),
   };
   const dayIndex = toColumnIndex(columnLetters.day ?? "A");
   checkDebitColumn(table.rows);
+  const skipReasons = new Map(
+    table.rows.map((row) => [
+      row.line,
+      findSkipReason(row, cellsByLine.get(row.line) ?? []),
+    ]),
+  );
+  const continuations = findContinuations(
+    table.lines,
+    new Set(table.rows.flatMap(({ line }) => (skipReasons.get(line) ? [] : line))),
+    ({ line, cells }) =>
+      skipReasons.get(line)?.code === "AMOUNT_MISSING" &&
+      !cells[dayIndex] &&
+      layout.textColumns.some((index) => cells[index]),
+  );
+  const joinedLines = new Set<number>();
   return table.rows.flatMap((row): PaymentRow[] => {
     const { line, values } = row;
+    if (joinedLines.has(line)) return [];
     const cells = cellsByLine.get(line) ?? [];
-    const reason = findSkipReason(row, cells);
+    const reason = skipReasons.get(line);
     if (reason?.code !== "LINE_IS_BALANCE" && "day" in values)
       checkLongRow(row, cells, layout);
     if (reason) {
@@ -309,7 +366,10 @@ export function parsePaymentRows(
     }
     const pending = isPending(values.status) || isPending(cells[dayIndex]?.text);
     checkRow(row, pending, layout);
-    const entries = buildEntries(row, pending, layout);
+    const continuation = continuations.get(line) ?? [];
+    const entries = buildEntries(row, continuation, pending, layout);
+    if (!entries[0]?.unsplit)
+      for (const joined of continuation) joinedLines.add(joined.line);
     return [
       { line, cells, account: values.ownAccount, entries, balance: values.balance },
     ];

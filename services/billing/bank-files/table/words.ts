@@ -104,3 +104,10 @@ const REVERSAL_WORDS =
  */
 export const isReversal = (kind = ""): boolean =>
   REVERSAL_WORDS.test(fold(kind.slice(0, 60)));
+
+const COLLECTIVE_WORDS =
+  /sammel|collective|\((?:[a-z ]{1,20}: )?(?:[2-9]|[1-9]\d\d?)(?:\)| \/)/;
+
+/** Returns true if a payment's text has a word such as `Sammelgutschrift`, or a count such as `Gutschriften (2)`. */
+export const suggestsCollective = (text: string): boolean =>
+  COLLECTIVE_WORDS.test(fold(text.slice(0, 100)));

@@ -80,19 +80,22 @@ async function listTableSettings(
 
 /**
  * Returns true if a CSV or Excel bank statement could not be parsed, so that it is worth trying another building's
- * import settings. Errors in the bank formats CAMT and MT940 (code BANK_FILE_INVALID) don't count, because no setting
- * affects how these are read.
+ * import settings. Errors in the bank formats CAMT and MT940 (code BANK_FILE_INVALID) and in the encoding don't count,
+ * because no building's setting affects them.
  */
 const isTableError = (error: unknown): boolean =>
   error instanceof AppError &&
   error.code === "STATEMENT_INVALID" &&
-  (error.data.errors as Partial<Finding>[])[0]?.code !== "BANK_FILE_INVALID";
+  !["BANK_FILE_INVALID", "ENCODING_UNKNOWN"].includes(
+    (error.data.errors as Partial<Finding>[])[0]?.code ?? "",
+  );
 
 export const locateStatement = implement(
   "billing.locateStatement",
   async ({ params, actor, store: { db }, now, upload }) => {
     if (!upload || !params.sha256) throw new MalformedUploadError();
     const file = await readAll(upload);
+    const options = { encoding: params.encoding };
     const buildingSettings = await billingSettings(db)
       .find(
         { _id: { $in: await loadManagedBuildingIds(db, actor, undefined) } },
@@ -108,6 +111,7 @@ export const locateStatement = implement(
           own: "",
           now,
           currency: "EUR",
+          options,
         }),
       };
     } catch (error) {
@@ -116,6 +120,7 @@ export const locateStatement = implement(
         const accounts = await locateInWorker(file, buildings, {
           ...tableSettings,
           now,
+          options,
         }).catch((retryError: unknown) =>
           isTableError(retryError) ? undefined : Promise.reject(retryError),
         );
