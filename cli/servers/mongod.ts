@@ -5,7 +5,7 @@
 
 import type { ChildProcess } from "node:child_process";
 import { mkdirSync, statSync } from "node:fs";
-import { totalmem } from "node:os";
+import { constants, totalmem } from "node:os";
 import { join } from "node:path";
 import { MongoClient, MongoServerError } from "mongodb";
 import { buildFolderMarker, stopLeftovers } from "../system/leftovers.ts";
@@ -283,29 +283,57 @@ async function ensurePrimary(client: MongoClient, host: string): Promise<boolean
   return hello.isWritablePrimary === true;
 }
 
-/**
- * Explains why mongod has died, from what it has logged after the byte at `logStart`. Informational lines are ignored,
- * because dozens of them follow the cause, and even a good start mentions `featureCompatibilityVersion`.
- */
+interface LogEntry {
+  /** The severity, such as `E` for an error and `F` for a fatal error. */
+  s: string;
+  id: number;
+  msg: string;
+  /** The storage engine gives the system's error number as `error`, or in a `reason` such as `13: Permission denied`. */
+  attr?: { error?: unknown; reason?: unknown };
+}
+
+const { EACCES, EDQUOT, ENOSPC, ENOTSUP, EPERM } = constants.errno;
+/** The ids of the messages "Wrong mongod version" and "This version of MongoDB is too recent to start up". */
+const WRONG_VERSION_IDS = [20573, 4671205];
+
+function parseEntry(line: string): LogEntry[] {
+  try {
+    return [JSON.parse(line)];
+  } catch {
+    // The tail may begin in the middle of a line.
+    return [];
+  }
+}
+
+/** Explains why mongod has died, by the ids and error numbers that it has logged after the byte at `logStart`. */
 export function createCrashError(log: string, logStart: number): StartError {
-  const tail = readTail(log, logStart)
+  const failures = readTail(log, logStart)
     .split("\n")
-    .filter((line) => !line.includes('"s":"I"'))
-    .join("\n");
-  if (/No space left|disk.*full|errno.*28/i.test(tail))
+    .flatMap(parseEntry)
+    .filter(({ s }) => s === "E" || s === "F");
+  const hasErrno = (...numbers: number[]): boolean =>
+    failures.some(({ attr }) =>
+      numbers.includes(Number.parseInt(String(attr?.error ?? attr?.reason), 10)),
+    );
+  if (hasErrno(ENOSPC, EDQUOT))
     return new StartError(
       "mongod died: the disk is full",
       "free some space below DATA_DIR, then start again",
     );
-  if (/incompatib|featureCompatibilityVersion|unsupported upgrade/i.test(tail)) {
+  if (hasErrno(EACCES, EPERM))
+    return new StartError(
+      "mongod died: it has no permission for one of its files",
+      `make this user the owner of all files below DATA_DIR (chown -R); ${log} names the file`,
+    );
+  if (hasErrno(ENOTSUP) || failures.some(({ id }) => WRONG_VERSION_IDS.includes(id)))
     return new StartError(
       "mongod died: its data was written by another version",
       "set MONGODB_VERSION to the series that wrote it, such as 7.0, or move the data directory away",
     );
-  }
-  const reason = /"msg":"([^"]+)","attr":\{"error":"([^"]+)"/.exec(tail);
+  const [cause] = failures;
+  const reason = typeof cause?.attr?.error === "string" ? cause.attr.error : cause?.msg;
   return new StartError(
-    `mongod died at its start${reason ? ` (${reason[2]})` : ""}`,
+    `mongod died at its start${reason ? ` (${reason})` : ""}`,
     `see ${log}`,
   );
 }

@@ -59,13 +59,14 @@ export async function checkRabbit(
 function toFatalError(error: unknown, name: string): StartError | undefined {
   const fault = explainTlsError(error, name, AMQP_TLS);
   if (fault) return new StartError(fault.reason, fault.remedy);
+  // amqplib's errors of the handshake have no `code`, but their messages begin with RabbitMQ's.
   const text = getErrorMessage(error);
-  if (/ACCESS.REFUSED|403/.test(text))
+  if (/^Handshake terminated by server: 403 /.test(text))
     return new StartError(
       `RabbitMQ refuses the login of ${name}`,
       `correct user and password in ${name}`,
     );
-  if (/NOT.ALLOWED|530|Expected ConnectionOpenOk/.test(text))
+  if (/^(Handshake terminated by server: 530 |Expected ConnectionOpenOk)/.test(text))
     return new StartError(
       `RabbitMQ has no such vhost, or the user in ${name} may not access it`,
       `rabbitmqctl add_vhost and set_permissions, or correct ${name}`,
@@ -73,5 +74,9 @@ function toFatalError(error: unknown, name: string): StartError | undefined {
   return undefined;
 }
 
-const getErrorMessage = (error: unknown): string =>
-  error instanceof Error ? error.message : String(error);
+/** If all addresses of a name fail, such as both of `localhost`, Node's error has no message but a list of errors. */
+function getErrorMessage(error: unknown): string {
+  if (error instanceof AggregateError)
+    return error.errors.map(getErrorMessage).join("; ");
+  return error instanceof Error ? error.message : String(error);
+}

@@ -6,6 +6,7 @@
 import { request as requestHttp } from "node:http";
 import { request as requestHttps } from "node:https";
 import { useAgent } from "request-filtering-agent";
+import { isTlsCode } from "#backbone/support";
 
 const TIMEOUT_MS = 10_000;
 
@@ -62,8 +63,8 @@ export function post(
  * `code`, so it is recognised by its message.
  */
 function classifyError({ name, code, message }: NodeJS.ErrnoException): string {
-  if (/is not allowed/.test(message)) return "ADDRESS_NOT_PUBLIC";
+  if (!code && /is not allowed/.test(message)) return "ADDRESS_NOT_PUBLIC";
   if (name === "AbortError" || name === "TimeoutError") return "NO_ANSWER_IN_TIME";
   if (code === "ENOTFOUND" || code === "EAI_AGAIN") return "NAME_NOT_FOUND";
-  return /CERT|SSL|TLS|ALTNAME/.test(code ?? "") ? "CERTIFICATE_REFUSED" : "NOT_REACHED";
+  return isTlsCode(code ?? "") ? "CERTIFICATE_REFUSED" : "NOT_REACHED";
 }

@@ -86,7 +86,7 @@ export function explainTlsError(
   );
 }
 
-const isTlsCode = (code: string): boolean =>
+export const isTlsCode = (code: string): boolean =>
   [
     ...UNKNOWN_AUTHORITY_CODES,
     ...VALIDITY_CODES,

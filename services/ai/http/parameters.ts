@@ -100,15 +100,20 @@ export function parseProviderError(body: string, apiKey: string): ProviderErrorD
     param ? param === name : messageLine.includes(name),
   );
   const unsupported = isUnsupported ? mentionedParameter : undefined;
-  // Providers reject `response_format` in many different wordings, so any mention of it counts as a rejection.
-  const mentionsFormat = /response.format|json.(?:object|schema|mode)/i.test(
+  // Providers reject these two parameters in many different wordings, so any mention counts as a rejection. That would
+  // be wrong for `max_tokens`, which is also mentioned if its value is too large.
+  const rejectedParameter = /response.format|json.(?:object|schema|mode)/i.test(
     `${param} ${messageLine}`,
-  );
+  )
+    ? "response_format"
+    : /temperature/i.test(String(param || messageLine))
+      ? "temperature"
+      : undefined;
   return {
     message: excerpt(
       apiKey === "" ? messageLine : messageLine.replaceAll(apiKey, "…"),
       MAX_MESSAGE_LENGTH,
     ),
-    unsupported: unsupported ?? (mentionsFormat ? "response_format" : undefined),
+    unsupported: unsupported ?? rejectedParameter,
   };
 }

@@ -46,7 +46,10 @@ declare module "#shared/contract" {
   }
 }
 
-export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): BillingDeps {
+export function createDeps({
+  backbone,
+  logger,
+}: Pick<ServiceBroker, "backbone" | "logger">): BillingDeps {
   const { env, clock, metrics } = backbone;
   const providers: PaymentProvider[] = [];
   const buildReturnUrl = (id: string): string => `${getAppUrl(env)}/payments/${id}`;
@@ -65,6 +68,7 @@ export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): Billi
         publishableKey: env.STRIPE_PUBLISHABLE_KEY,
         webhookSecrets: env.STRIPE_WEBHOOK_SECRETS,
         url: env.STRIPE_URL,
+        warn: (line) => logger.warn(line),
       }),
     );
   const requireProvider = (provider: PaymentProvider | undefined): PaymentProvider => {

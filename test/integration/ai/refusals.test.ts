@@ -57,6 +57,17 @@ describe("reasoning models", () => {
     },
   );
 
+  it.each([
+    "`temperature` is deprecated for this model.",
+    "invalid temperature: only 1 is allowed for this model",
+    "Model incompatible request argument supplied: temperature",
+  ])("retries without the temperature after the error %j", async (message) => {
+    server.behave = (request) =>
+      "temperature" in JSON.parse(request.text) ? fault(400, message) : obedient(request);
+    await provider().moderate("Hello.", nobody);
+    expect(counted).toEqual(["answered"]);
+  });
+
   it("stops retrying if the model rejects the same parameter again", async () => {
     server.behave = () =>
       rejectDirectly(NO_MAX_TOKENS, "max_tokens", "unsupported_parameter");

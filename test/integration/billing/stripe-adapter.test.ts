@@ -214,3 +214,15 @@ it("names the cause if Stripe rejects the API key or can't be reached, without q
   await stoppedPeer.close();
   await expect(read(KEY, url)).rejects.toThrow("StripeConnectionError, ECONNREFUSED");
 });
+
+it("logs the id of a rejected request, and leaves it out of the message for users", async () => {
+  const logged: string[] = [];
+  const provider = stripeProvider({
+    secretKey: KEY,
+    webhookSecrets: [],
+    url: peer.url,
+    warn: (line) => logged.push(line),
+  });
+  await expect(provider.read("pi_unknown")).rejects.toThrow(/refused it: No such/);
+  expect(logged).toEqual(["Stripe answered 404 to the request req_1."]);
+});

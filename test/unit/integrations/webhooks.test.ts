@@ -1,4 +1,8 @@
 /** Tests that outgoing webhooks are signed according to Standard Webhooks, and never go to a private address. */
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:https";
+import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { Webhook } from "standardwebhooks";
 import {
@@ -10,10 +14,13 @@ import {
   isFailing,
 } from "../../../services/integrations/model.ts";
 import { post } from "../../../services/integrations/post.ts";
-import { setUp } from "../../support/fixtures/set-up.ts";
+import { makeCertificates } from "../../support/certificates.ts";
+import { newFolder } from "../../support/fixtures/package.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { withoutNetwork } from "../../support/no-network.ts";
 import { Receiver } from "../../support/receiver.ts";
 
+const defer = deferPerTest();
 const secret = `whsec_${Buffer.alloc(32, 7).toString("base64")}`;
 const delivery: DeliveryDoc = {
   _id: "d",
@@ -166,6 +173,18 @@ describe.each(["http", "https"])(
 );
 
 describe("webhook redirects", () => {
+  it("reports a receiver that does not send its issuer's certificate as a problem of the certificate", async () => {
+    const folder = newFolder(defer);
+    makeCertificates(folder, ["server"]);
+    const pem = readFileSync(join(folder, "server-both.pem"));
+    const server = createServer({ cert: pem, key: pem }).listen(0, "127.0.0.1");
+    defer(() => server.close());
+    await once(server, "listening");
+    expect(
+      await post(`https://127.0.0.1:${server.address().port}/`, message, true),
+    ).toEqual({ answer: null, fault: "CERTIFICATE_REFUSED" });
+  });
+
   it("does not follow a redirect", async () => {
     Object.assign(receiver, { status: 307, headers: { location: receiver.url } });
     expect(await post(receiver.url, message, true)).toEqual({ answer: 307, fault: null });

@@ -12,7 +12,7 @@ import type {
   RemoteAccount,
 } from "../provider.ts";
 import { fromUnixTime, toRemoteAccount } from "./stripe-objects.ts";
-import { mapStripeErrors, sdk } from "./stripe-sdk.ts";
+import { getStripeMessage, mapStripeErrors, sdk } from "./stripe-sdk.ts";
 
 /**
  * The Accounts v1 parameters for each kind of account. A building pays Stripe's fees itself, and the platform is not
@@ -80,7 +80,7 @@ async function withV2Fallback<T>(v1: () => Promise<T>, v2: () => Promise<T>): Pr
         [400, 403, 404].includes(error.statusCode ?? 0) &&
         ![error.rawType, error.code].includes("idempotency_error");
       if (!isRefusal) throw error;
-      reasons.add(error.message);
+      reasons.add(getStripeMessage(error));
     }
   }
   throw new ProviderRefusedError([...reasons].join(" With Accounts v2: "));

@@ -10,6 +10,10 @@ import {
 
 export const sdk = lazy(() => requirePackage<typeof Stripe>("stripe"));
 
+/** Returns Stripe's own sentence, for users. The SDK's `message` begins with the request's id. */
+export const getStripeMessage = ({ raw }: Stripe.errors.StripeError): string =>
+  String(getField(raw, "message") ?? "");
+
 /**
  * Awaits a Stripe request, and converts Stripe's errors to billing's errors. A wrong API key is reported as a temporary
  * outage, so background jobs keep retrying until the key is fixed.
@@ -20,7 +24,8 @@ export async function mapStripeErrors<T>(request: Promise<T>): Promise<T> {
   } catch (error) {
     const { errors } = sdk();
     if (!(error instanceof errors.StripeError)) throw error;
-    const { message, code, statusCode } = error;
+    const { code, statusCode } = error;
+    const message = getStripeMessage(error);
     // `account_invalid` means that the connected account was disconnected from the platform.
     if (code === "resource_missing" || code === "account_invalid")
       throw new ProviderRefusedError(message, code === "resource_missing");

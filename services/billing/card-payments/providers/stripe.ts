@@ -46,6 +46,8 @@ export interface StripeSettings {
   webhookSecrets: readonly string[];
   /** The base URL of Stripe's API, normally https://api.stripe.com. */
   url: string;
+  /** Logs a failed request with its id, by which Stripe's dashboard and support find it. */
+  warn?: (line: string) => void;
 }
 
 const EXPANDED_FIELDS = ["latest_charge.balance_transaction", "latest_charge.refunds"];
@@ -64,6 +66,7 @@ export function stripeProvider({
   publishableKey,
   webhookSecrets,
   url,
+  warn,
 }: StripeSettings): PaymentProvider {
   const { protocol, hostname, port } = new URL(url);
   const stripe = new (sdk())(secretKey, {
@@ -75,6 +78,9 @@ export function stripeProvider({
     // key.
     maxNetworkRetries: 0,
     telemetry: false,
+  });
+  stripe.on("response", ({ status, request_id: requestId }: Stripe.ResponseEvent) => {
+    if (status >= 400) warn?.(`Stripe answered ${status} to the request ${requestId}.`);
   });
 
   const listRefunds = (ref: string, account: AccountRef) =>
