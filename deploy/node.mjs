@@ -42,7 +42,6 @@ function metricsHost() {
 
 async function run() {
   // Loaded only here, because the health check must be quick.
-  await import("../cli/system/resolve-cache.ts");
   const { default: moleculer } = await import("moleculer");
   const { readEnv } = await import("../services/settings.ts");
   const { listOmitted } = await import(

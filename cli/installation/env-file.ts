@@ -1,5 +1,4 @@
 /** Reads `.env` strictly, because settings that are silently ignored are hard to notice. */
-import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { parseEnv } from "node:util";
 import { computeEditDistance } from "#backbone/basics";
@@ -24,6 +23,14 @@ const findIntendedName = (
   );
 };
 
+function decode(bytes: Buffer): string {
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    throw new SettingsError([".env must be saved in UTF-8"]);
+  }
+}
+
 /**
  * Reads and parses a `.env` file. Returns an empty object if the file doesn't exist.
  * @param knownNames the names of all settings
@@ -31,11 +38,7 @@ const findIntendedName = (
  */
 export function readEnvFile(path: string, knownNames: readonly string[]): Source {
   if (!existsSync(path)) return {};
-  const bytes = readFileSync(path);
-  // A UTF-16 file can pass as valid UTF-8, so it is recognised by its zero bytes.
-  if (!isUtf8(bytes) || bytes.includes(0))
-    throw new SettingsError([".env must be saved in UTF-8"]);
-  const text = bytes.toString().replace(/^\ufeff/, "");
+  const text = decode(readFileSync(path));
   const values = parseEnv(text);
   const names = knownNames.flatMap((name) => [name, toFileSettingName(name)]);
   const faults = [

@@ -54,14 +54,10 @@ export const NODE_FLAGS = [
   "--no-parallel-scavenge",
 ] as const;
 
-/**
- * The `--import` flags for a node process. They load a cache for module resolution, and in the installed package also
- * the hook that applies our dependency overrides.
- */
-export const PRELOAD_FLAGS = [
-  ...(IS_BUILT ? ["../installation/overrides.ts"] : []),
-  "../system/resolve-cache.ts",
-].map((file) => `--import=${new URL(file, import.meta.url)}`);
+/** The `--import` flags for a node process. In the installed package, they load the hook for our dependency overrides. */
+export const PRELOAD_FLAGS = IS_BUILT
+  ? [`--import=${new URL("../installation/overrides.ts", import.meta.url)}`]
+  : [];
 
 /**
  * Limits glibc's malloc to one memory arena, which saves an idle node 10 MB. By default, each thread gets its own

@@ -6,6 +6,7 @@ import type { Db } from "mongodb";
 import { libraryCollection } from "../mongo/library-collection.ts";
 import { ERASED, type ErasedDoc } from "../outbox/erased-people.ts";
 import type { Tx } from "../outbox/tx.ts";
+import { escapeRegExp } from "../util/values/escape-regexp.ts";
 import { ERASED_RESPONSE, IDEMPOTENCY, type ResponseDoc } from "./answer.ts";
 
 const PENDING_ERASURE = { answersWait: true } as const;
@@ -56,7 +57,7 @@ export async function eraseResponses(db: Db): Promise<void> {
   for (const person of await erasedPeople.find(PENDING_ERASURE).toArray()) {
     const { _id } = person;
     const mentionFilters = listSearchTerms(person).map((term) => ({
-      answer: { $regex: term.replace(/[^\w\u0080-\uffff]/g, "\\$&") },
+      answer: { $regex: escapeRegExp(term) },
     }));
     await libraryCollection<ResponseDoc>(db, IDEMPOTENCY).updateMany(
       { $or: [{ actorId: _id }, ...mentionFilters] },

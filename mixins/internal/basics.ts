@@ -48,6 +48,7 @@ export {
 export { withTimeout } from "../util/time/in-time.ts";
 export { canonicalJson } from "../util/values/canonical.ts";
 export { computeEditDistance } from "../util/values/edit-distance.ts";
+export { escapeRegExp } from "../util/values/escape-regexp.ts";
 export { characterStart, excerpt } from "../util/values/excerpt.ts";
 export { getField } from "../util/values/get-field.ts";
 export { canonicalIds, firstIdAt, isId, newId, UUID } from "../util/values/ids.ts";

@@ -10,7 +10,6 @@ import { LANGUAGE_CODES } from "#shared/languages";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { buildHelp } from "./help.ts";
 import { findBundledPackages, renderLicences } from "./licences.ts";
-import { dropUnusedRules } from "./unused-css.ts";
 
 type Files = Map<string, string | Buffer>;
 
@@ -32,9 +31,7 @@ export async function buildPortal(): Promise<void> {
     bundle("worker/service-worker.ts", "[name].js"),
     readFile(join(SOURCE_DIR, "index.html"), "utf8"),
   ]);
-  const style = await buildStyleSheet(
-    [page, ...chunks.map(({ code }) => code)].join("\n"),
-  );
+  const style = await buildStyleSheet();
   const files: Files = await buildHelp();
   const scripts = [...chunks, worker as OutputChunk];
   for (const { fileName, code } of scripts) files.set(fileName, code);
@@ -121,11 +118,8 @@ async function bundle(
   return output.filter((file) => file.type === "chunk");
 }
 
-/**
- * Returns the portal's CSS: the rules of Bootstrap that `code` uses, followed by our theme and each feature's
- * `style*.css`, in alphabetical order.
- */
-async function buildStyleSheet(code: string): Promise<string> {
+/** Returns the portal's CSS: Bootstrap, our theme, and each feature's `style*.css` in alphabetical order. */
+async function buildStyleSheet(): Promise<string> {
   const featureSheets = (await readdir(SOURCE_DIR, { recursive: true }))
     .filter((name) => /\/style[\w.-]*\.css$/.test(name) && !name.startsWith("built/"))
     .sort();
@@ -133,10 +127,7 @@ async function buildStyleSheet(code: string): Promise<string> {
     BOOTSTRAP_CSS,
     ...["theme.css", ...featureSheets].map((name) => join(SOURCE_DIR, name)),
   ];
-  const [bootstrap = "", ...customSheets] = await Promise.all(
-    sheets.map((file) => readFile(file, "utf8")),
-  );
-  return [dropUnusedRules(bootstrap, code), ...customSheets]
+  return (await Promise.all(sheets.map((file) => readFile(file, "utf8"))))
     .join("\n")
     .replace("/*# sourceMappingURL=bootstrap.min.css.map */", "");
 }

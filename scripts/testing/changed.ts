@@ -6,6 +6,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { escapeRegExp } from "#backbone/basics";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { StartError } from "../../cli/terminal/say.ts";
 import { parseImports } from "./specifiers.ts";
@@ -104,7 +105,7 @@ async function loadRoutePatterns(): Promise<Map<string, RegExp>> {
   const toPattern = (path: string): string =>
     path
       .split(/\{\w+\}/)
-      .map((part) => RegExp.escape(part))
+      .map(escapeRegExp)
       .join("\\$\\{[^}]+\\}");
   return new Map(
     contracts.flatMap(({ service, actions }): [string, RegExp][] => {

@@ -10,6 +10,7 @@ import type { Document } from "mongodb";
 import { mongooseEnabledClients } from "../../mongo/scope.ts";
 import { getBackbone } from "../../service/backbone-of-service.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
+import { escapeRegExp } from "../../util/values/escape-regexp.ts";
 import { getField } from "../../util/values/get-field.ts";
 import {
   changeEntities,
@@ -216,7 +217,7 @@ const byId = (id: unknown): Document => ({ _id: { $eq: id ?? null } });
 function buildFilter({ query = {}, search, searchFields }: Search): Document {
   if (!search) return query;
   if (!searchFields?.length) return { ...query, $text: { $search: search } };
-  const pattern = new RegExp(search.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"), "i");
+  const pattern = new RegExp(escapeRegExp(search), "i");
   const fields =
     typeof searchFields === "string" ? searchFields.split(" ") : searchFields;
   return { $and: [query, { $or: fields.map((field) => ({ [field]: pattern })) }] };

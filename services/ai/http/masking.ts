@@ -4,6 +4,7 @@
  * placeholder into their text to learn what it stands for.
  */
 import { randomBytes } from "node:crypto";
+import { escapeRegExp } from "#backbone/basics";
 import { toVisibleText } from "#shared/text/fold";
 
 export interface Mask {
@@ -123,6 +124,3 @@ function buildPattern(
   const wholeWordPattern = `(?<![\\p{L}\\p{N}_])(?:${candidates.join("|")})(?![\\p{L}\\p{N}_])`;
   return [[kind, new RegExp(wholeWordPattern, "giu")]];
 }
-
-const escapeRegExp = (text: string): string =>
-  text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");

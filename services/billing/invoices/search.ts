@@ -1,6 +1,7 @@
 /** Converts the search parameters of the invoice list to MongoDB filters. This file does not access the database. */
 import type { Filter } from "mongodb";
 import type { Static, TObject } from "typebox";
+import { escapeRegExp } from "#backbone/basics";
 import type { InvoiceDoc } from "./model.ts";
 import type { searchParams } from "./schemas.ts";
 
@@ -10,7 +11,7 @@ const filterIfSet = <T>(
 ): Filter<InvoiceDoc>[] => (value === undefined ? [] : [filter(value)]);
 
 const toSubstringRegex = (text: string) => ({
-  $regex: text.trim().replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"),
+  $regex: escapeRegExp(text.trim()),
   $options: "i",
 });
 

@@ -4,6 +4,7 @@
  */
 import { ApiError, isLoggedIn, openStream } from "./api.js";
 import { connection } from "./connection.js";
+import { createParser } from "./eventsource-parser/parse.js";
 
 /** The gateway sends its health status every 5 s, so a connection that is silent for this long is treated as dead. */
 const SILENCE_TIMEOUT_MS = 15_000;
@@ -48,14 +49,26 @@ async function readStream(pageLeftSignal, path, { hear, refused }) {
   document.addEventListener("visibilitychange", close, { signal });
   addEventListener("offline", close, { signal });
   let silenceTimer = setTimeout(close, SILENCE_TIMEOUT_MS);
+  let [isEnded, retryMs] = [false, RETRY_MS];
+  const parser = createParser({
+    onRetry(ms) {
+      retryMs = ms;
+    },
+    onEvent({ event, data }) {
+      if (event === "end") isEnded = true;
+      else if (event) hear(event, JSON.parse(data));
+    },
+  });
   try {
-    for await (const { event, data, retry } of readFrames(
-      await openStream(path, signal),
-    )) {
+    const { body } = await openStream(path, signal);
+    const reader = body?.pipeThrough(new TextDecoderStream()).getReader();
+    while (reader) {
+      const { done, value } = await reader.read();
+      if (done) break;
       clearTimeout(silenceTimer);
       silenceTimer = setTimeout(close, SILENCE_TIMEOUT_MS);
-      if (event === "end") return Number(retry);
-      if (event && data) hear(event, JSON.parse(data));
+      parser.feed(value);
+      if (isEnded) return retryMs;
     }
     connection.lose();
   } catch (error) {
@@ -67,22 +80,4 @@ async function readStream(pageLeftSignal, path, { hear, refused }) {
     close();
   }
   return RETRY_MS;
-}
-
-/**
- * Splits a response of server-sent events into frames, and yields the fields of each frame.
- * @param {Response} response
- * @returns {AsyncGenerator<Record<string, string>>}
- */
-async function* readFrames({ body }) {
-  const reader = body?.pipeThrough(new TextDecoderStream()).getReader();
-  let incompleteFrame = "";
-  while (reader) {
-    const { done, value } = await reader.read();
-    if (done) return;
-    const frames = (incompleteFrame + value).split("\n\n");
-    incompleteFrame = frames.pop() ?? "";
-    for (const frame of frames)
-      yield Object.fromEntries(frame.split("\n").map((line) => line.split(/: (.*)/s)));
-  }
 }

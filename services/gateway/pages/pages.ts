@@ -181,6 +181,10 @@ function consolePages(env: Env): [string, Page][] {
   return [
     ["/console/uplot.js", packageFilePage(SCRIPT_TYPE, "uplot", "dist/uPlot.esm.js")],
     ["/console/uplot.css", packageFilePage(CSS_TYPE, "uplot", "dist/uPlot.min.css")],
+    ...["parse.js", "errors.js"].map((name): [string, Page] => [
+      `/console/eventsource-parser/${name}`,
+      packageFilePage(SCRIPT_TYPE, "eventsource-parser", `dist/${name}`),
+    ]),
     ...files,
   ];
 }

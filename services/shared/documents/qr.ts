@@ -1,5 +1,5 @@
 /** Draws QR codes into PDF documents. */
-import { requirePackage } from "#shared/flow/lazy";
+import { encode } from "uqr";
 import type { Pdf } from "./pdf.ts";
 
 /**
@@ -14,13 +14,12 @@ export function drawQr(
   top: number,
   size: number,
 ): void {
-  const QRCode = requirePackage<typeof import("qrcode")>("qrcode");
-  const { modules } = QRCode.create(text, { errorCorrectionLevel: "M" });
+  const modules = encode(text, { ecc: "M", border: 0 });
   const squareSize = size / modules.size;
   for (let row = 0; row < modules.size; row++)
     for (let column = 0; column < modules.size; column++) {
       const startColumn = column;
-      while (column < modules.size && modules.get(row, column)) column++;
+      while (modules.data[row]?.[column]) column++;
       if (column > startColumn)
         pdf.rect(
           left + startColumn * squareSize,

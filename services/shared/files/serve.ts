@@ -1,6 +1,7 @@
 /** Sends a stored file, or the byte range of it that the client has requested (RFC 9110, section 14). */
 import { Readable } from "node:stream";
 import type { Db } from "mongodb";
+import rangeParser from "range-parser";
 import type { FileInfo, FilePart } from "#shared/domain/implement";
 import { RangeUnsatisfiableError } from "./errors.ts";
 import { type FileMetadata, openFile, toThumbnailId } from "./file.ts";
@@ -77,19 +78,19 @@ export async function serveFile(
 }
 
 /**
- * Parses a `Range` header with a single byte range. Returns undefined if the header is absent or invalid or has several
+ * Parses a `Range` header with a single byte range. Returns undefined if the header is absent or malformed or has several
  * ranges, so that the whole file is sent.
- * @throws RangeUnsatisfiableError if the range lies outside the file
+ * @throws RangeUnsatisfiableError if the range contains no byte of the file
  */
 export function parseRange(
   range: string | undefined,
   bytes: number,
 ): FilePart | undefined {
-  const [, first = "", last = ""] = /^bytes=(\d*)-(\d*)$/.exec(range?.trim() ?? "") ?? [];
-  if (first === "" && last === "") return undefined;
-  const start = first === "" ? Math.max(0, bytes - Number(last)) : Number(first);
-  const end = first === "" || last === "" ? bytes : Math.min(bytes, Number(last) + 1);
-  if (first !== "" && last !== "" && Number(last) < Number(first)) return undefined;
-  if (start >= bytes || start >= end) throw new RangeUnsatisfiableError(bytes);
-  return { start, end };
+  if (!range?.startsWith("bytes=")) return undefined;
+  const parts = rangeParser(bytes, range);
+  // range-parser rejects a request for more final bytes than the file has, which RFC 9110 answers with the whole file.
+  if (parts === -1 && !/^bytes=-[1-9]/.test(range))
+    throw new RangeUnsatisfiableError(bytes);
+  const [part, secondPart] = Array.isArray(parts) ? parts : [];
+  return part && !secondPart ? { start: part.start, end: part.end + 1 } : undefined;
 }

@@ -2,6 +2,8 @@
  * Builds regular expressions that find a name however its accents and umlauts are typed. The expressions work the same
  * in MongoDB and in JavaScript.
  */
+
+import { escapeRegExp } from "#backbone/basics";
 import { lazy } from "../flow/lazy.ts";
 import { fold } from "./fold.ts";
 
@@ -36,7 +38,7 @@ const listVariants = (folded: string): string =>
 function buildLetterPattern(letter: string): string {
   if (letter === "ss") return `(?:${buildLetterPattern("s").repeat(2)}|[ßẞ])`;
   const [baseLetter = ""] = letter;
-  const characterClass = `[${baseLetter.replace(/[\\\]^[-]/, "\\$&")}${listVariants(baseLetter)}${listVariants(`${baseLetter}e`)}]`;
+  const characterClass = `[${escapeRegExp(baseLetter)}${listVariants(baseLetter)}${listVariants(`${baseLetter}e`)}]`;
   return "aou".includes(baseLetter) ? `${characterClass}e?` : characterClass;
 }
 

@@ -3,6 +3,7 @@
  * are common, the tickets are scanned in sort order until the page is full.
  */
 import type { Db, Filter } from "mongodb";
+import { escapeRegExp } from "#backbone/basics";
 import { parseQueryWords } from "#shared/text/words";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
@@ -12,8 +13,7 @@ import { isStaffScope, type Scope } from "./scope.ts";
 /** The patterns for one search word and its variants. A ticket matches if one of its words begins with any of them. */
 type PrefixPatterns = readonly RegExp[];
 
-const toPrefixPattern = (word: string): RegExp =>
-  new RegExp(`^${word.replace(/[.*+?^${}()|[\]\\]/g, "\\$&")}`);
+const toPrefixPattern = (word: string): RegExp => new RegExp(`^${escapeRegExp(word)}`);
 export const parseSearchWords = (text: string): PrefixPatterns[] =>
   parseQueryWords(text).map(({ word, variants }) =>
     [word, ...variants].map(toPrefixPattern),

@@ -231,15 +231,13 @@ describe("overlapping CSV exports", () => {
     const { id: buildingId, upload } = await billing.openHouse();
     const file = `${HEAD}\n${row(`Ida Test;${ANN};Fee`)}`;
     await upload(file, { columns: "ignore:B,ignore:C,ignore:D" });
-    await db
-      .collection("statements")
-      .updateMany(
-        { buildingId },
-        {
-          $set: { layout: "day:buchungstag" },
-          $unset: { marksOverlaps: "", mapping: "" },
-        },
-      );
+    await db.collection("statements").updateMany(
+      { buildingId },
+      {
+        $set: { layout: "day:buchungstag" },
+        $unset: { marksOverlaps: "", mapping: "" },
+      },
+    );
     await expect(upload(file.replace("250", "-250"))).rejects.toMatchObject({
       code: "STATEMENT_OTHER_FORM",
     });

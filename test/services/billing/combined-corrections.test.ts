@@ -208,15 +208,13 @@ describe("bank files that cover the same day", () => {
     const { id, upload } = await billing.openHouse();
     const file = `Buchungstag;Name;IBAN;Verwendungszweck;Betrag\n2026-03-02;Ida Test;${ANN};Fee;250,00`;
     const misread = await upload(file, { columns: "ignore:B,ignore:C,ignore:D" });
-    await billing.db
-      .collection("statements")
-      .updateMany(
-        { buildingId: id },
-        {
-          $set: { layout: "day:buchungstag" },
-          $unset: { marksOverlaps: "", mapping: "" },
-        },
-      );
+    await billing.db.collection("statements").updateMany(
+      { buildingId: id },
+      {
+        $set: { layout: "day:buchungstag" },
+        $unset: { marksOverlaps: "", mapping: "" },
+      },
+    );
     const right = await upload(`${file}\n`);
     await withdraw(misread);
     expect(await call("billing.getStatement", { id: right.id })).toMatchObject({

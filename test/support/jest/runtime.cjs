@@ -10,8 +10,6 @@ const Runtime = require("jest-runtime").default;
 const { shouldInstrument } = require("@jest/transform");
 const { startCoverage, takeCoverage } = require("./coverage.cjs");
 
-require("../../../cli/system/resolve-cache.ts");
-
 const globalsUrl = pathToFileURL(require.resolve("./globals.mjs")).href;
 registerHooks({
   resolve: (specifier, context, next) =>

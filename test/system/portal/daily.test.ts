@@ -269,7 +269,7 @@ describeInChromium("everyday work in the portal", () => {
       });
     });
 
-    it("the start page loads with 6 API calls and at most 130 KB, and a notification links to its ticket", async () => {
+    it("the start page loads with 6 API calls and at most 150 KB, and a notification links to its ticket", async () => {
       await create(manager, "/posts", {
         kind: "announcement",
         title: "Water is off on Tuesday",
@@ -310,7 +310,7 @@ describeInChromium("everyday work in the portal", () => {
         "/users/me",
       ]);
       expect(bytes).toBeGreaterThan(50_000);
-      expect(bytes).toBeLessThanOrEqual(130_000 - MAX_LOGO_BYTES);
+      expect(bytes).toBeLessThanOrEqual(150_000 - MAX_LOGO_BYTES);
       await sees(page, "The window does not close");
       await sees(page, "Answer the offer");
       await look(page, "start-resident");

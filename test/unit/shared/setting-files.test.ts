@@ -115,7 +115,7 @@ describe("the .env file", () => {
   });
 
   it.each([
-    [Buffer.from("PORT=3001", "utf16le"), ".env must be saved in UTF-8"],
+    [Buffer.from("\ufeffPORT=3001", "utf16le"), ".env must be saved in UTF-8"],
     ["PORT=1\nADMIN_PASSWORD=correct horse#battery", "ADMIN_PASSWORD must be in quotes"],
     ["MONGO_URI=mongodb://a", "MONGO_URI in .env must be spelt MONGO_URL"],
     ["ADMIN_PASWORD_FILE=/run/x", "must be spelt ADMIN_PASSWORD_FILE"],

@@ -1,3 +1,4 @@
+import { escapeRegExp } from "#backbone/basics";
 import { buildingsOf, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { parseCallerWords } from "#shared/text/caller-words";
@@ -26,7 +27,7 @@ async function findByUnitName(
       })
       .toArray();
   const partialMatches = await find({
-    $regex: key.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"),
+    $regex: escapeRegExp(key),
   });
   const exactMatches =
     partialMatches.length < limit
