@@ -7,6 +7,7 @@ import { DialogButton } from "../ui/dialog.tsx";
 import { CheckField, TextArea } from "../ui/fields.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
+import { MoveOut, MoveToFlat } from "./leaving.tsx";
 import { FirstDayField, LastDayField, RelationField, readRelation } from "./parts.tsx";
 import { t } from "./words.ts";
 
@@ -44,21 +45,30 @@ export function ResidencyActions({ residency }: { residency: Residency }): VNode
         title={t.correctDay}
         isEditing
         submit={common.save}
-        explain={{ ...explain, ILLEGAL_RESIDENCY_STEP: t.pastOnly }}
-        onSubmit={({ text }) =>
+        explain={{
+          ...explain,
+          ILLEGAL_RESIDENCY_STEP: t.pastOnly,
+          RESIDENCY_EXISTS: t.livesThere,
+        }}
+        onSubmit={({ text, has }) =>
           patchChanges("/residencies/{id}", {
             stored: residency,
             path,
-            body: { to: text("to") },
+            body: { to: has("stays") ? null : text("to") },
           })
         }
       >
+        {residency.status === "ended" && <p>{t.correctDayHelp}</p>}
         <LastDayField initial={residency.to} />
+        {residency.status === "ended" && residency.to && (
+          <CheckField name="stays" label={t.stays} />
+        )}
       </DialogButton>
     );
   return (
     <>
-      <MoveOut residency={residency} />
+      <MoveOut {...toLeaver(residency)} />
+      <MoveToFlat {...toLeaver(residency)} />
       <DialogButton
         title={common.edit}
         isEditing
@@ -89,19 +99,11 @@ export function ResidencyActions({ residency }: { residency: Residency }): VNode
   );
 }
 
-export const MoveOut = ({ residency: { id, to } }: { residency: Residency }): VNode => (
-  <DialogButton
-    title={t.moveOut}
-    submit={common.save}
-    explain={explain}
-    onSubmit={({ text }) =>
-      api.post("/residencies/{id}/end", { path: { id }, body: { on: text("to") } })
-    }
-  >
-    <p>{t.moveOutHelp}</p>
-    <LastDayField initial={to} />
-  </DialogButton>
-);
+/** Returns the properties that the dialogs for leaving a flat need. */
+export const toLeaver = ({ id, relation, to, buildingId, unitId }: Residency) => ({
+  person: { residencyId: id, relation, to },
+  flat: { buildingId, unitId },
+});
 
 const RejectButton = (props: {
   residency: Residency;

@@ -17,6 +17,7 @@ import { LostPayers } from "./lost-payers.tsx";
 import { describeStay, StatusBadge } from "./parts.tsx";
 import { AddPerson, PersonRow } from "./person.tsx";
 import { RemoveFlat, RestoreFlat } from "./removal.tsx";
+import { SaleQuestions } from "./sale-questions.tsx";
 import { t } from "./words.ts";
 
 export default function Flat({ buildingId, unitId }: FlatIds): VNode {
@@ -58,6 +59,7 @@ export default function Flat({ buildingId, unitId }: FlatIds): VNode {
                 }
                 buildingId={buildingId}
               />
+              <SaleQuestions {...flatIds} />
               {(!flat || lastDay) && (
                 <RestoreFlat id={unitId} lastDay={lastDay} isRemoved={!flat} />
               )}

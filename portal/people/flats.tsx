@@ -22,6 +22,7 @@ import {
   PeoplePage,
   StatusBadge,
 } from "./parts.tsx";
+import { SaleQuestions } from "./sale-questions.tsx";
 import { t } from "./words.ts";
 
 /** The most join codes that one PDF can hold. Each code takes a page. */
@@ -73,6 +74,7 @@ export default function Flats(): VNode {
   return (
     <PeoplePage actions={actions}>
       <LostPayers payers={flatsQuery.data?.lostPayers ?? []} buildingId={id} />
+      <SaleQuestions buildingId={id} />
       <WhenLoaded query={flatsQuery}>
         {(households) =>
           households.items.length === 0 ? (

@@ -1,28 +1,73 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
+import { TABLE_LIMITS } from "#shared/tables/limits";
 import { api, download, type ResponseBody } from "../api/api.ts";
+import { formatDay } from "../language/format.ts";
 import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { FileErrors } from "../tables/notes.tsx";
 import { TableImport } from "../tables/table-import.tsx";
 import { ActionButton } from "../ui/button.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { FactList, Page } from "../ui/page.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { ValidFromField } from "./flat-forms.tsx";
 import { columns, importing } from "./import-words.ts";
-import { readSamePerson, SamePersonQuestion } from "./same-person.tsx";
+import { RadioQuestion, readSamePerson, SamePersonQuestion } from "./same-person.tsx";
 import { t } from "./words.ts";
 
 type ImportResult = ResponseBody<"post", "/buildings/{id}/import">;
 
-function Warnings({
-  warnings,
-}: {
-  warnings: NonNullable<ImportResult["warnings"]>;
-}): VNode {
-  const omitted = warnings.filter(({ code }) => code === "OWNER_OMITTED");
-  const replaced = warnings.filter(({ code }) => code === "PERSON_REPLACED");
+type Question = NonNullable<ImportResult["warnings"]>[number];
+
+function PersonQuestion({ code, values }: Question): VNode {
+  const { personId, lastDay, ...names } = values as Record<
+    "personId" | "name" | "formerName",
+    string
+  > & { lastDay?: string; losesAccess: boolean };
+  const words = { ...names, day: lastDay ? formatDay(lastDay) : "" };
+  const toChoice = (answer: string, label: string) =>
+    [`${personId}:${answer}`, label] as const;
+  const name = `answer/${personId}`;
+  if (code === "TENANT_NOW_OWNER")
+    return (
+      <RadioQuestion
+        name={name}
+        question={importing.hasBought(words)}
+        choices={[
+          toChoice("bought", importing.bought),
+          toChoice("left", importing.notBought),
+        ]}
+      />
+    );
+  return (
+    <RadioQuestion
+      name={name}
+      question={`${importing.hasSold(words)} ${lastDay ? "" : importing.needsFirstDay(words)}`}
+      choices={[
+        ...(lastDay ? [toChoice("sold", importing.sold(words))] : []),
+        toChoice("joint", importing.joint(words)),
+      ]}
+    />
+  );
+}
+
+/** Returns the questions that are each about one person. A person who has several rows is asked about once. */
+const listPersonQuestions = (questions: readonly Question[]): Question[] =>
+  questions.filter(
+    ({ values }, index) =>
+      values?.personId &&
+      questions.findIndex((other) => other.values?.personId === values.personId) ===
+        index,
+  );
+
+function Questions({ questions }: { questions: Question[] }): VNode {
+  const replaced = questions.filter(({ code }) => code === "PERSON_REPLACED");
+  // A node of release 1.9.0 only warns about an omitted owner, and takes no answer.
+  const omitted = questions.filter(
+    ({ code, values }) => code === "OWNER_OMITTED" && !values?.personId,
+  );
   return (
     <>
       {omitted[0] && (
@@ -34,10 +79,30 @@ function Warnings({
           <SamePersonQuestion question={importing.areSame} />
         </>
       )}
-      {warnings[0] && <p>{importing.checkDetails}</p>}
+      {listPersonQuestions(questions).map((question) => (
+        <PersonQuestion key={String(question.values?.personId)} {...question} />
+      ))}
+      {listPersonQuestions(questions).map(({ values }) => (
+        <input
+          key={String(values?.personId)}
+          type="hidden"
+          name="asked"
+          value={String(values?.personId)}
+        />
+      ))}
     </>
   );
 }
+
+const readAnswers = (values?: FormValues): string | undefined =>
+  values
+    ?.getAll("asked")
+    .map((personId) => values.text(`answer/${personId}`))
+    .join() || undefined;
+
+const listAdded = (people: NonNullable<ImportResult["addedPeople"]>): string =>
+  people.map(({ name, unitName }) => `${name} (${unitName})`).join(", ") +
+  (people.length < TABLE_LIMITS.maxTold ? "" : " …");
 
 export default function Import(): VNode {
   const { route, query } = useLocation();
@@ -67,7 +132,12 @@ export default function Import(): VNode {
         request={(file, query, values) =>
           api.post("/buildings/{id}/import", {
             path,
-            query: { ...query, validFrom, ...readSamePerson(values) },
+            query: {
+              ...query,
+              validFrom,
+              ...readSamePerson(values),
+              answers: readAnswers(values),
+            },
             file,
           })
         }
@@ -77,14 +147,16 @@ export default function Import(): VNode {
         help={importing.help}
         submit={importing.submit}
         canSkip
-        renderFields={({ warnings = [] }) => <Warnings warnings={warnings} />}
+        renderFields={({ warnings = [] }) => <Questions questions={warnings} />}
+        explain={{ IMPORT_UNCLEAR: importing.unclear }}
         onDone={onImported}
       >
-        {({ units, people, residenciesChanged, shareFactor, areas }) => (
+        {({ units, people, residenciesChanged, shareFactor, areas, addedPeople }) => (
           <FactList
             facts={[
               [t.flats, importing.counts(units)],
               [t.people, importing.counts(people)],
+              [importing.added, addedPeople?.[0] && listAdded(addedPeople)],
               [importing.areas, areas || undefined],
               [importing.residencies, residenciesChanged || undefined],
               [

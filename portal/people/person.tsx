@@ -21,12 +21,12 @@ import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
 import { mayJoin, PrintPersonalCodes } from "./codes.tsx";
 import { explain } from "./explain.ts";
+import { MoveOut, MoveToFlat } from "./leaving.tsx";
 import { MergeEntries } from "./merge.tsx";
 import {
   describeStay,
   FirstDayField,
   getOccupantName,
-  LastDayField,
   type Occupant,
   RelationField,
   readRelation,
@@ -129,6 +129,13 @@ export function PersonRow({
 }): VNode {
   const { residencyId, contactId, email, phone, invitedAt, status, loginDeletedAt } =
     person;
+  const flatIds = { buildingId: useBuilding().id, unitId: flat.unitId };
+  const leavingButtons = (
+    <>
+      <MoveOut class="btn-sm" person={person} flat={flatIds} />
+      {status !== "left" && <MoveToFlat class="btn-sm" person={person} flat={flatIds} />}
+    </>
+  );
   return (
     <Row
       title={
@@ -155,8 +162,14 @@ export function PersonRow({
       {status === "invited" && invitedAt && (
         <div>{t.invitedOn({ day: formatDay(invitedAt) })}</div>
       )}
-      {!residencyId && contactId && (
-        <ContactButtons person={person} flat={flat} id={contactId} />
+      {!residencyId && contactId ? (
+        <ContactButtons person={person} flat={flat} id={contactId}>
+          {leavingButtons}
+        </ContactButtons>
+      ) : (
+        <div class="d-flex flex-wrap gap-2 mt-2 text-body fs-6 above-link">
+          {leavingButtons}
+        </div>
       )}
     </Row>
   );
@@ -173,10 +186,12 @@ function ContactButtons({
   person,
   flat,
   id,
+  children,
 }: {
   person: Occupant;
   flat: Household;
   id: string;
+  children: VNode;
 }): VNode {
   const building = useBuilding();
   const path = { id };
@@ -207,29 +222,19 @@ function ContactButtons({
           patchChanges("/contacts/{id}", {
             stored: person,
             path,
-            body: { ...readPerson(values), ...readSamePerson(values) },
+            body: {
+              ...readPerson(values),
+              ...readSamePerson(values),
+              ...(values.has("stays") && { to: null }),
+            },
           })
         }
       >
         <p class="form-text">{t.editHelp({ hasFees: installed.billing })}</p>
         <EditFields person={person} />
+        {person.to && <CheckField name="stays" label={t.stays} />}
       </DialogButton>
-      <DialogButton
-        class="btn-sm"
-        title={t.moveOut}
-        isEditing
-        submit={common.save}
-        explain={explain}
-        onSubmit={({ text }) =>
-          patchChanges("/contacts/{id}", {
-            stored: person,
-            path,
-            body: { to: text("to") },
-          })
-        }
-      >
-        <LastDayField initial={person.to} />
-      </DialogButton>
+      {children}
       {mayJoin(person) && <MergeEntries flat={flat} person={person} />}
       <DialogButton
         class="btn-sm"

@@ -15,7 +15,8 @@ import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, FactList, Page, Row, Rows } from "../ui/page.tsx";
-import { MoveOut, ResidencyActions } from "./decisions.tsx";
+import { ResidencyActions, toLeaver } from "./decisions.tsx";
+import { MoveOut } from "./leaving.tsx";
 import { PartnerRequest } from "./partner.tsx";
 import { describeStay, flatHref, getOccupantName, StatusBadge } from "./parts.tsx";
 import { relations, statusHints, t } from "./words.ts";
@@ -35,8 +36,7 @@ export default function ResidencyView({ id }: { id: string }): VNode {
     (building) => building.id === data?.buildingId,
   )?.timeZone;
   const { route } = useLocation();
-  // `isContinued` means that the user account was deleted, and that the person is now on the flat's contact list. So
-  // leave this view.
+  // `isContinued` means that a contact or a newer residency stands for the person, so leave this view.
   useEffect(() => {
     if (data?.isContinued) route(back, true);
   }, [data?.isContinued, back, route]);
@@ -121,7 +121,7 @@ function ResidentActions({ residency }: { residency: Residency }): VNode {
         }
       />
     );
-  if (residency.status === "upcoming") return <MoveOut residency={residency} />;
+  if (residency.status === "upcoming") return <MoveOut {...toLeaver(residency)} />;
   if (residency.status !== "verified")
     return (
       <a class="btn btn-secondary" href="/app/claim">
@@ -133,7 +133,7 @@ function ResidentActions({ residency }: { residency: Residency }): VNode {
       <ActionButton kind="primary" onClick={openBuilding}>
         {t.enter}
       </ActionButton>
-      <MoveOut residency={residency} />
+      <MoveOut {...toLeaver(residency)} />
     </>
   );
 }

@@ -4,24 +4,46 @@
  */
 import type { VNode } from "preact";
 import { installed } from "../shell/services.ts";
-import { CheckField } from "../ui/fields.tsx";
+import { CheckField, type Choices } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { t } from "./words.ts";
 
-const RADIO_PROPS = { name: "isSamePerson", type: "radio", required: true } as const;
+/** A question that must be answered, with no answer chosen in advance. */
+export const RadioQuestion = (props: {
+  name: string;
+  question: string;
+  choices: Choices;
+}): VNode => (
+  <fieldset class="mb-3">
+    <legend class="fs-6 fw-semibold text-break">{props.question}</legend>
+    {props.choices.map(([value, label]) => (
+      <CheckField
+        key={value}
+        name={props.name}
+        type="radio"
+        required
+        value={value}
+        label={label}
+      />
+    ))}
+  </fieldset>
+);
 
 export function SamePersonQuestion({ question }: { question: string }): VNode {
   const fees = { hasFees: installed.billing };
   return (
-    <fieldset class="mb-3">
-      <legend class="fs-6 fw-semibold text-break">{question}</legend>
-      <CheckField {...RADIO_PROPS} value="yes" label={t.samePerson(fees)} />
-      <CheckField {...RADIO_PROPS} value="no" label={t.otherPerson(fees)} />
-    </fieldset>
+    <RadioQuestion
+      name="isSamePerson"
+      question={question}
+      choices={[
+        ["yes", t.samePerson(fees)],
+        ["no", t.otherPerson(fees)],
+      ]}
+    />
   );
 }
 
 export const readSamePerson = (values?: FormValues): { isSamePerson?: boolean } =>
-  values?.has(RADIO_PROPS.name)
-    ? { isSamePerson: values.text(RADIO_PROPS.name) === "yes" }
+  values?.has("isSamePerson")
+    ? { isSamePerson: values.text("isSamePerson") === "yes" }
     : {};

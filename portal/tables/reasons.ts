@@ -18,5 +18,8 @@ export function translateReason({ code = "", values }: Finding): string | undefi
   if (code === "UNIT_UNKNOWN" && values?.lastDay)
     return t.unitEnded({ day: formatDay(String(values.lastDay)) });
   const text = reasons[code];
-  return typeof text === "function" ? text(values as never) : text;
+  const day = values?.lastDay && formatDay(String(values.lastDay));
+  return typeof text === "function"
+    ? text({ ...values, ...(day ? { day } : {}) } as never)
+    : text;
 }

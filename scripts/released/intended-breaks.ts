@@ -27,6 +27,11 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "A retired building has no staff or providers": [],
   "A unit's code only makes a claim after a move-out or a sale": [],
   // Sales and imports of people
+  "A possible sale is a question": [
+    "route PATCH /api/v1/contacts/{id}: gives /200/application/json/warnings: it was removed",
+    "action residency.updateContact: gives /warnings: it was removed",
+  ],
+  "An import leaves out people who have left": [],
   // Jobs
   "A dispute is decided once, and holds back its bill": [],
   "Marking a bill as paid names its payment": [],

@@ -20,6 +20,7 @@ import { BuildingDocumentSchema, DocumentRevisionSchema } from "./documents/sche
 import { partnerActions } from "./partners/contract.ts";
 import { HouseholdSchema, peopleActions } from "./residencies/contract.ts";
 import { retirementActions } from "./retirement/contract.ts";
+import { saleActions } from "./sales/contract.ts";
 import {
   BuildingSchema,
   CodeSchema,
@@ -86,6 +87,7 @@ export const residency = defineContract({
     ...contactActions,
     ...peopleActions,
     ...partnerActions,
+    ...saleActions,
     ...retirementActions,
     ...timeZoneActions,
     ...documentActions,
@@ -145,7 +147,7 @@ export const residency = defineContract({
     }),
     updateResidency: action({
       summary:
-        "Change the dates of a residency, or whether the resident owns or rents the unit",
+        "Change the dates of a residency, or whether the resident owns or rents the unit. An ended residency whose last day is corrected to one that has not passed is replaced by a new one",
       access: "manager",
       params: { id: Id, relation: Type.Optional(RelationSchema), ...stayParams },
       result: ResidencySchema,

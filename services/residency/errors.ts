@@ -152,6 +152,21 @@ export const SuccessorUnclearError = invalid(
   "Somebody else needs another name and a later first day, and can't take the entry of a person who has joined. Record a move-out, and add the new person.",
   at("/isSamePerson", "can't be false for this change"),
 );
+export const SamePersonUnclearError = invalid(
+  "SAME_PERSON_UNCLEAR",
+  "Is this the same person? Send isSamePerson: true for a correction, or false for a sale or a move.",
+  at("/isSamePerson", "is required with another name and a later first day"),
+);
+export const SaleConfirmedError = conflict(
+  "SALE_CONFIRMED",
+  "This person has replaced another in a sale or a move. To undo that, first send the earlier name.",
+);
+/** An import can't tell what some rows mean. The argument has the first of its questions. */
+export const ImportUnclearError = invalid(
+  "IMPORT_UNCLEAR",
+  "The list has changes that may be sales, so nothing was imported. Answer each question in `errors`.",
+  (questions: FieldError[]) => ({ errors: questions }),
+);
 export const ContactEmptyError = invalid(
   "CONTACT_EMPTY",
   "A contact needs an e-mail address or a name.",

@@ -78,6 +78,8 @@ export interface UnitDoc extends ResourceDoc {
   useChanges?: UnitUseChange[];
   /** The retirements that were undone as mistakes, each with the times at which it was entered and undone. */
   undoneRemovals?: { at: string; undoneAt: string }[];
+  /** The ids of the questions about a possible sale that need no answer, for example because the owners are joint. */
+  dismissedQuestions?: string[];
   /** When the unit was retired. It is null or absent while the unit is in use, even if a future last day is set. */
   retiredAt?: Date | null;
   /**
@@ -158,7 +160,7 @@ export interface ResidencyDoc extends ResourceDoc {
    * causes:
    * - The account was deleted, and a contact now represents the person. Deleting that contact sets the field to
    *   false.
-   * - The unit was retired and restored, and the person got a new residency.
+   * - The person got a new residency, because the unit was retired and restored, or their last day was mistyped.
    */
   isContinued?: boolean;
   /**
@@ -173,6 +175,8 @@ export interface ResidencyDoc extends ResourceDoc {
   isRestored?: true;
   /** The person whom the resident has asked the managers to add. It is cleared by the decision or the residency's end. */
   partnerRequest?: { name: string; email: string } | null;
+  /** Set if the retirement of the unit or building has ended the residency. Earlier releases did not set it. */
+  isVacated?: true;
   actorId: string;
 }
 

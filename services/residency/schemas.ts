@@ -159,7 +159,7 @@ export const ResidencySchema = Type.Object({
   isContinued: Type.Optional(
     Type.Boolean({
       description:
-        "True if the residency has ended, but the person still owns or rents the unit. Either their user account was deleted and they stay on the contact list, or the unit was restored and a new residency has replaced this one.",
+        "True if the residency has ended, but the person still owns or rents the unit. Either their user account was deleted and they stay on the contact list, or a new residency has replaced this one, because the unit was restored or the last day was corrected.",
     }),
   ),
   partnerRequest: Type.Optional(

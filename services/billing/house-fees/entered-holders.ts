@@ -42,10 +42,20 @@ export const findOverwrittenHolder = (
       (from ?? "") > (storedHolder.from ?? ""),
   );
 
+/** Returns the fields by which invoices would still reach the previous payer, because the input repeats them. */
+export const listSharedDetails = (
+  input: HolderInput,
+  previous: EnteredHolder | undefined,
+) =>
+  (["email", "payerId"] as const).filter(
+    (field) => input[field] && input[field] === previous?.[field],
+  );
+
 /**
  * Converts a request's payers to their stored form. A submitted payer inherits a stored payer's id, and with it the
  * payer account, in two cases. Either the names are equal, or the request renames the stored payer: it sends that
- * payer's id, and the old name appears nowhere in the request.
+ * payer's id, the old name appears nowhere in the request, and `isSamePerson` is not false. A payer who replaces
+ * another gets neither that payer's e-mail address nor their user account.
  */
 export function toEnteredHolders(
   inputs: readonly HolderInput[],
@@ -53,15 +63,15 @@ export function toEnteredHolders(
 ): EnteredHolder[] {
   // New ids are assigned by name, so that a person who is listed twice, for example with two addresses, is one payer.
   const newIds = new Map(inputs.map(({ name }) => [name, newId()]));
-  return inputs.map(({ id, isSamePerson: _, ...input }) => {
+  return inputs.map(({ id, isSamePerson, ...input }) => {
+    const withId = storedHolders.find(({ recordId }) => id && recordId === id);
+    const isSuccessor =
+      isSamePerson === false || inputs.some(({ name }) => name === withId?.name);
     const storedHolder =
       storedHolders.find(({ name }) => name && name === input.name) ??
-      storedHolders.find(
-        (holder) =>
-          id &&
-          holder.recordId === id &&
-          !inputs.some(({ name }) => name === holder.name),
-      );
+      (isSuccessor ? undefined : withId);
+    const previous = storedHolder || withId?.name === input.name ? undefined : withId;
+    for (const field of listSharedDetails(input, previous)) input[field] = null;
     const { recordId = newIds.get(input.name), formerPayerId } = storedHolder ?? {};
     const formerNames = (storedHolder ? listNames(storedHolder) : []).filter(
       (name) => name !== input.name,

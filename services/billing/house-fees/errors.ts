@@ -59,6 +59,19 @@ export const HolderUnknownError = invalid(
     "isSamePerson needs the id of one of the unit's payers. To undo a sale, first send the earlier name.",
   (path) => at(`${path}/id`, "is no payer of the unit"),
 );
+export const HolderUnclearError = invalid(
+  "HOLDER_UNCLEAR",
+  (_path: string) =>
+    "Is this the same payer? Send isSamePerson: true for a corrected name, or false for a sale or a move.",
+  (path) =>
+    at(`${path}/isSamePerson`, "is required with another name and a later first day"),
+);
+export const RelationUnclearError = invalid(
+  "RELATION_UNCLEAR",
+  (_path: string) =>
+    "Whose fees does this payer pay? The building has plans for owners and for tenants, so send the relation owner or tenant.",
+  (path) => at(`${path}/relation`, "is required"),
+);
 export const UnitUnknownError = invalid(
   "FEE_UNIT_UNKNOWN",
   (_index: number) => "This is no unit of the building.",

@@ -130,13 +130,13 @@ const HolderId = described(
 );
 const HolderRelation = described(
   PayerKind,
-  "Whether this payer pays the owner's fees or the tenant's fees. By default, an owner pays the owner's fees and a tenant the tenant's. Anybody else pays the owner's fees, and also the tenant's if the unit has no tenant.",
+  "Whether this payer pays the owner's fees or the tenant's fees. It is required if the building has plans for both.",
 );
 const holderFields = {
   id: HolderId,
   isSamePerson: Type.Boolean({
     description:
-      "Says what a new name for this `id` means: true for a corrected name, false for a sale or a move. By default, billing assumes a sale and warns you if the first day moves past days that were already charged.",
+      "Says what a new name for this `id` means: true for a corrected name, false for a sale or a move. It is required with a later first day, if the payer has an account or the new name keeps their `email` or `payerId`.",
   }),
   relation: HolderRelation,
   payerId: nullable(

@@ -201,16 +201,12 @@ export function findRelationWarning(
       code: "RELATION_UNCHARGED",
       message: `says whose fees this payer pays, and no plan charges the ${relation}`,
     };
-  // A payer without a `relation` is ambiguous if the building charges both owners and tenants. A known tenant is
-  // ambiguous even if only owners are charged, because adding a plan for tenants would change which fees this person
-  // pays.
-  const isAmbiguous = chargedRelations.has("tenant")
-    ? chargedRelations.has("owner")
-    : people.some(
-        (occupant) =>
-          occupant.relation === "tenant" && isSamePerson(toHolder(occupant), holder),
-      );
-  if (relation || !isAmbiguous) return undefined;
+  // While only owners are charged, a known tenant pays their fees. Adding a plan for tenants would change that.
+  const isTenant = people.some(
+    (occupant) =>
+      occupant.relation === "tenant" && isSamePerson(toHolder(occupant), holder),
+  );
+  if (relation || chargedRelations.has("tenant") || !isTenant) return undefined;
   return {
     code: "RELATION_ASSUMED",
     message:

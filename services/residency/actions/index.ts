@@ -5,6 +5,7 @@ export * from "../documents/actions/index.ts";
 export * from "../partners/actions/index.ts";
 export * from "../residencies/actions/index.ts";
 export * from "../retirement/actions/index.ts";
+export * from "../sales/actions/index.ts";
 export * from "../spreadsheets/actions/index.ts";
 export * from "../time-zone/actions/index.ts";
 export * from "../units/actions/index.ts";

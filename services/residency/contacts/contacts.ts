@@ -61,6 +61,8 @@ export interface ContactDoc extends ContactFields {
    */
   recordId?: string;
   predecessors?: Predecessor[];
+  /** The last days that a manager has replaced by hand. An import doesn't bring them back. */
+  formerLastDays?: string[];
   /**
    * Set if the contact was restored together with its retired unit, and has not been edited since. Adding the same
    * person again then updates this contact instead of creating a second one.
@@ -77,9 +79,9 @@ export interface ContactDoc extends ContactFields {
 }
 
 /**
- * The previous person of a contact, such as the seller of a unit. It is recorded when a manager overwrites the contact
- * with another name and a later first day, without calling that a correction. Unless `isConfirmed` is set, the billing
- * service decides whether that edit was a sale or only a correction.
+ * The previous person of a contact, such as the seller of a unit, or an earlier stay of the same person. Earlier
+ * releases recorded one without `isConfirmed` if the request didn't say whether a new name was a sale or a correction.
+ * The billing service then decides that from the invoices.
  */
 export interface Predecessor
   extends Pick<ContactDoc, "recordId" | "formerNames" | "formerLogin" | "relation">,

@@ -4,6 +4,7 @@
  */
 
 import Type from "typebox";
+import { UUID } from "#backbone/basics";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import {
@@ -34,6 +35,7 @@ import {
   ContactSchema,
   Floor,
   feeDay,
+  LastDay,
   MAX_SPREADSHEET_BYTES,
   PersonName,
   RelationSchema,
@@ -74,14 +76,8 @@ const personParams = {
 const isSamePerson = Type.Optional(
   Type.Boolean({
     description:
-      "Says what it means if a contact gets both another name and a later first day. Send true for a correction, and false if the unit was sold or has a new tenant. If omitted, the response has a warning, and the change counts as a sale or a move if earlier days have already been charged.",
+      "Says what it means if a contact gets both another name and a later first day. Send true for a correction, and false if the unit was sold or has a new tenant. Such a change is rejected without it.",
   }),
-);
-const warnings = Type.Optional(
-  described(
-    RejectedSchema,
-    "The first 100 warnings. A warning is given if a change is treated as a sale or a move although the request does not say so, if a new owner is added while the list omits an existing owner, or if a buyer gets the seller's e-mail address or phone number.",
-  ),
 );
 const codeParams = {
   relation: Type.Optional(RelationSchema),
@@ -121,6 +117,18 @@ const importOptions = {
   ),
   ...tableOptions,
   isSamePerson,
+  answers: Type.Optional(
+    patterned(
+      `^(${UUID}:(sold|joint|bought|left)(,|$))+$`,
+      "must be pairs of a person's id and sold, joint, bought or left",
+      {
+        maxLength: 8_000,
+        description:
+          "The answers to the import's questions, as `personId:answer` pairs with commas between them. `OWNER_OMITTED` takes `sold` or `joint`, and `TENANT_NOW_OWNER` takes `bought` or `left`.",
+        examples: ["0193a1f0-5d1c-7000-8000-000000000001:sold"],
+      },
+    ),
+  ),
   validFrom: Type.Optional(
     feeDay(
       "The first day from which new units, changed shares and changed areas count for the fees. If omitted, the same defaults apply as when a single unit is added or changed.",
@@ -149,8 +157,27 @@ const importResult = {
   shareFactor: Type.Integer({
     description: "The factor by which the shares were multiplied.",
   }),
+  addedPeople: Type.Optional(
+    Type.Array(Type.Object({ unitName: Type.String(), name: Type.String() }), {
+      description: "The first 100 people whom the import adds.",
+    }),
+  ),
+  sellers: Type.Optional(
+    Type.Array(
+      Type.Object({ name: Type.String(), lastDay: LastDay, losesAccess: Type.Boolean() }),
+      {
+        description:
+          "The owners who get a last day because of the answer `sold`. `losesAccess` is true if their access ends at once.",
+      },
+    ),
+  ),
   rejected: RejectedSchema,
-  warnings,
+  warnings: Type.Optional(
+    described(
+      RejectedSchema,
+      "The first 100 open questions of a dry run. The import itself is rejected until all are answered.",
+    ),
+  ),
   ...tableResult,
 };
 const importRoute = {
@@ -320,7 +347,7 @@ export const contactActions = {
       "Change a person on the contact list. A new e-mail address invalidates the invitation sent to the old one",
     access: "manager",
     params: { id: Id, ...personParams, isSamePerson },
-    result: Type.Object({ ...ContactSchema.properties, warnings }),
+    result: ContactSchema,
     rest: { method: "PATCH", path: "/contacts/{id}" },
   }),
   deleteContact: action({

@@ -1,53 +1,45 @@
-import { createFinding, type Finding } from "#shared/tables/findings";
 import { nameKey } from "#shared/text/name-key";
 import type { ContactDoc, ContactFields, Predecessor } from "./contacts.ts";
 
 /**
- * Returns true if the changes may describe a different person: the contact has no user account, and gets both another
- * name and a later first day. Such an edit can mean a sale or a new tenant, or only a correction.
+ * Returns true if the changes give a person both another name and a later first day. Such an edit can mean a sale or a
+ * new tenant, or only a correction.
  */
 export const mayBeNewPerson = (
-  oldContact: ContactDoc,
-  { name = oldContact.name, from }: Partial<ContactFields>,
+  oldPerson: Pick<ContactFields, "name" | "from">,
+  { name = oldPerson.name, from }: Partial<ContactFields>,
 ): boolean =>
-  oldContact.userId === null &&
-  !!oldContact.name &&
-  (from ?? "") > (oldContact.from ?? "") &&
-  nameKey(oldContact.name) !== nameKey(name ?? "");
+  !!oldPerson.name &&
+  (from ?? "") > (oldPerson.from ?? "") &&
+  nameKey(oldPerson.name) !== nameKey(name ?? "");
 
-export const buildSaleWarning = (formerName: string, name: string): Finding =>
-  createFinding(
-    "PERSON_REPLACED",
-    `is read as a sale or a move: what ${formerName} was charged before the new first day stays on a separate account. Say which it is with isSamePerson. To undo a saved change, first send the earlier name by itself`,
-    { formerName, name },
-  );
+/** Returns the contact's last predecessor, unless that is an earlier stay of the same person. */
+export const findReplacedPerson = ({
+  predecessors,
+  recordId,
+}: ContactDoc): Predecessor | undefined =>
+  predecessors?.slice(-1).find((predecessor) => predecessor.recordId !== recordId);
 
-/**
- * Returns the e-mail address and phone number that a contact gets when its person is replaced, so that nobody receives
- * another person's invoices. After a confirmed sale of the unit, both are null. If the sale is undone, they are the
- * seller's again. Returns undefined for all other edits.
- */
-export function chooseContactDetails(
-  oldContact: ContactDoc,
-  changes: Partial<ContactFields>,
-  isSamePerson: boolean | undefined,
-): Predecessor["contactDetails"] {
-  if (isSamePerson === false && mayBeNewPerson(oldContact, changes))
-    return { email: null, phone: null };
-  const lastPredecessor = oldContact.predecessors?.at(-1);
-  const isUndone =
-    lastPredecessor &&
-    oldContact.userId === null &&
-    changes.name !== oldContact.name &&
-    nameKey(lastPredecessor.name) === nameKey(changes.name ?? "") &&
-    (isSamePerson || !mayBeNewPerson(oldContact, changes));
-  return isUndone ? lastPredecessor.contactDetails : undefined;
-}
+/** Builds the record of a contact's current stay, which another one replaces from the given day. */
+export const toPredecessor = (
+  contact: ContactDoc,
+  replacedFrom: string,
+  now: Date,
+): Predecessor => ({
+  ...pickIdentity(contact),
+  name: contact.name ?? "",
+  relation: contact.relation ?? null,
+  from: contact.from ?? null,
+  to: contact.to ?? null,
+  replacedAt: now,
+  replacedFrom,
+  isConfirmed: true,
+});
 
 /**
- * Returns a copy of the contact with the changes applied. For a contact without a user account, another name with a
- * later first day is treated as a new person, such as a buyer, unless `isSamePerson` is true. The previous person is
- * then added to `predecessors`, and is restored if the name is changed back.
+ * Returns a copy of the contact with the changes applied. If `isSamePerson` is false, another name with a later first
+ * day is a new person, such as a buyer, who gets neither the previous person's e-mail address nor their phone number.
+ * The previous person is added to `predecessors`, and is restored with both if the name is changed back.
  */
 export function applyContactChanges(
   oldContact: ContactDoc,
@@ -67,38 +59,80 @@ export function applyContactChanges(
     predecessors = [],
     ...contactFields
   } = updatedContact;
-  const matchesNewName = (name: string): boolean =>
-    nameKey(name) === nameKey(updatedContact.name ?? "");
-  if (!isSamePerson && updatedContact.from && mayBeNewPerson(oldContact, changes)) {
-    const predecessor: Predecessor = {
-      ...pickIdentity(oldContact),
-      name: oldContact.name,
-      relation: oldContact.relation ?? null,
-      from: oldContact.from ?? null,
-      to: oldContact.to ?? null,
-      replacedAt: now,
-      replacedFrom: updatedContact.from,
-      ...(isSamePerson === false && {
-        isConfirmed: true,
-        contactDetails: { email: oldContact.email, phone: oldContact.phone ?? null },
-      }),
-    };
+  if (isSamePerson === false && changes.from && mayBeNewPerson(oldContact, changes)) {
+    const { email, phone = null } = oldContact;
     return {
       ...contactFields,
+      email: updatedContact.email === email ? null : updatedContact.email,
+      phone: updatedContact.phone === phone ? null : (updatedContact.phone ?? null),
       recordId: newId(),
-      predecessors: [...predecessors, predecessor],
+      predecessors: [
+        ...predecessors,
+        {
+          ...toPredecessor(oldContact, changes.from, now),
+          contactDetails: { email, phone },
+        },
+      ],
     };
   }
-  const lastPredecessor = predecessors.at(-1);
-  if (lastPredecessor && matchesNewName(lastPredecessor.name))
+  const lastPredecessor = findReplacedPerson(oldContact);
+  if (
+    lastPredecessor &&
+    nameKey(lastPredecessor.name) === nameKey(updatedContact.name ?? "")
+  )
     return {
       ...contactFields,
+      ...(oldContact.userId === null && lastPredecessor.contactDetails),
+      ...changes,
       ...pickIdentity(lastPredecessor),
       predecessors: predecessors.slice(0, -1),
     };
   const otherNames = (formerNames ?? []).filter((name) => name !== updatedContact.name);
   return { ...updatedContact, formerNames: [...otherNames, oldContact.name] };
 }
+
+/**
+ * Applies a manager's late answer to the question whether the contact's last predecessor, which is unconfirmed, is the
+ * same person. After a sale, the contact loses its e-mail address and phone number, unless the address has been changed
+ * since or somebody has joined with it.
+ */
+export function confirmPredecessor(
+  contact: ContactDoc,
+  predecessor: Predecessor,
+  isSamePerson: boolean,
+): ContactDoc {
+  const predecessors = contact.predecessors?.slice(0, -1) ?? [];
+  if (isSamePerson) {
+    const { recordId: _, formerNames = [], ...fields } = contact;
+    return {
+      ...fields,
+      ...pickIdentity(predecessor),
+      formerNames: [...(predecessor.formerNames ?? []), predecessor.name, ...formerNames],
+      predecessors,
+    };
+  }
+  // A change of the e-mail address resets `createdAt`.
+  const isInherited = contact.createdAt < predecessor.replacedAt;
+  const contactDetails = { email: contact.email, phone: contact.phone ?? null };
+  return {
+    ...contact,
+    ...(isInherited && contact.userId === null && { email: null, phone: null }),
+    predecessors: [
+      ...predecessors,
+      { ...predecessor, isConfirmed: true, ...(isInherited && { contactDetails }) },
+    ],
+  };
+}
+
+/** Returns those of the contact's e-mail address and phone number that belonged to one of its previous people. */
+export const listInheritedDetails = (contact: ContactDoc): ("email" | "phone")[] =>
+  (["email", "phone"] as const).filter(
+    (field) =>
+      contact[field] &&
+      contact.predecessors?.some(
+        ({ contactDetails }) => contactDetails?.[field] === contact[field],
+      ),
+  );
 
 const pickIdentity = ({
   recordId,

@@ -1,12 +1,19 @@
 /** Changes the first and last day of a residency, when a manager edits them or a resident gives notice. */
-import type { Tx } from "#backbone";
+import type { Call, Store, Tx } from "#backbone";
 import { revise } from "#shared/revise";
 import { loadResidencyView } from "../buildings/place-names.ts";
-import { IllegalResidencyStepError, StayBegunError } from "../errors.ts";
+import {
+  AlreadyClaimedError,
+  IllegalResidencyStepError,
+  StayBegunError,
+} from "../errors.ts";
 import { publishStayUpdated } from "../events.ts";
 import { listNextStatuses, type Relation, type ResidencyDoc } from "../model.ts";
-import { loadTimeZone, saveResidency } from "../repository.ts";
-import { type AllowedActors, closeNow, loadForDecision } from "./decide.ts";
+import { loadTimeZone, residencies, saveResidency } from "../repository.ts";
+import { approveAndSave } from "./admit.ts";
+import { loadAccounts } from "./claimants.ts";
+import { prepareJoinRequest } from "./claims.ts";
+import { closeNow, loadForDecision, loadUnit } from "./decide.ts";
 import {
   checkDayOrder,
   checkStay,
@@ -18,7 +25,7 @@ import {
 import { scheduleStayTimers } from "./timers.ts";
 
 type Caller = Parameters<typeof loadForDecision>[2] & {
-  store: { inTransaction<R>(work: (tx: Tx<"residency">) => Promise<R>): Promise<R> };
+  store: Store<"residency">;
 };
 
 export interface StayChange extends Partial<Stay> {
@@ -43,54 +50,114 @@ export function endWithLastDay(
 }
 
 /** Sets a residency's last day. If that day has already passed, the residency ends immediately. */
+export async function applyLastDay(
+  tx: Tx<"residency">,
+  residency: ResidencyDoc,
+  lastDay: string,
+  actorId: string,
+): Promise<ResidencyDoc> {
+  const stay = { from: residency.from ?? null, to: lastDay };
+  return hasEnded(stay, await loadTimeZone(tx, residency), tx.now)
+    ? endWithLastDay(tx, residency, lastDay, actorId)
+    : changeStay(tx, residency, { to: lastDay }, actorId);
+}
+
 export const setLastDay = (caller: Caller, id: string, lastDay: string) =>
   caller.store.inTransaction(async (tx) => {
     const residency = await loadForDecision(tx, id, caller, "manager or resident");
     const nextStatuses = listNextStatuses(residency.status);
     if (!nextStatuses.includes("ended"))
       throw new IllegalResidencyStepError(residency.status, "ended", nextStatuses);
-    const actorId = caller.actor.userId;
-    const stay = { from: residency.from ?? null, to: lastDay };
-    const updatedResidency = hasEnded(stay, await loadTimeZone(tx, residency), tx.now)
-      ? await endWithLastDay(tx, residency, lastDay, actorId)
-      : await changeStay(tx, residency, { to: lastDay }, actorId);
-    return loadResidencyView(tx, updatedResidency);
-  });
-
-export const updateStay = (
-  caller: Caller,
-  id: string,
-  changes: StayChange,
-  allowedActors: AllowedActors = "manager",
-) =>
-  caller.store.inTransaction(async (tx) => {
-    const residency = await loadForDecision(tx, id, caller, allowedActors);
-    const change = ENDED_STATUSES.includes(residency.status)
-      ? correctLastDay
-      : changeStay;
     return loadResidencyView(
       tx,
-      await change(tx, residency, changes, caller.actor.userId),
+      await applyLastDay(tx, residency, lastDay, caller.actor.userId),
     );
   });
+
+export async function updateStay(
+  caller: Caller & { call: Call },
+  id: string,
+  changes: StayChange,
+) {
+  const userIds = await residencies(caller.store.db).distinct("userId", {
+    _id: id,
+    status: "ended",
+  });
+  const hasAccount = (await loadAccounts(caller.call, userIds)).size > 0;
+  return caller.store.inTransaction(async (tx) => {
+    const residency = await loadForDecision(tx, id, caller, "manager");
+    const actorId = caller.actor.userId;
+    return loadResidencyView(
+      tx,
+      ENDED_STATUSES.includes(residency.status)
+        ? await correctLastDay(tx, residency, changes, { actorId, hasAccount })
+        : await changeStay(tx, residency, changes, actorId),
+    );
+  });
+}
 
 const ENDED_STATUSES: readonly ResidencyDoc["status"][] = ["ended", "revoked"];
 
 /**
- * Corrects the last day of a residency that has ended. The new day must be in the past, and no other field can change.
- * @throws IllegalResidencyStepError, StayEmptyError
+ * Creates a new residency to replace one that has ended by mistake, because an ended residency can't be reopened. It
+ * keeps the creation time, which decides which of the unit's people is charged. If the user has asked to join the unit
+ * in the meantime, that request becomes the new residency.
+ * @throws AlreadyClaimedError if the user has joined the unit again
+ */
+export async function continueResidency(
+  tx: Tx<"residency">,
+  endedResidency: ResidencyDoc,
+  { stay, actorId, ...fields }: { stay: Stay; actorId: string; isRestored?: true },
+): Promise<ResidencyDoc> {
+  const { userId, relation, method, createdAt, contactId, version } = endedResidency;
+  const unit = await loadUnit(tx, endedResidency.unitId);
+  const { existingResidency, requestedResidency } = await prepareJoinRequest(tx, {
+    userId,
+    unit,
+    relation,
+  });
+  if (existingResidency && existingResidency.status !== "pending")
+    throw new AlreadyClaimedError();
+  await saveResidency(
+    tx,
+    { ...endedResidency, isContinued: true, version: version + 1 },
+    endedResidency,
+  );
+  return approveAndSave(tx, {
+    unit,
+    existingResidency,
+    requestedResidency: {
+      ...requestedResidency,
+      ...fields,
+      ...(contactId && { contactId }),
+      createdAt,
+    },
+    method: method ?? "review",
+    actorId,
+    relation,
+    stay,
+  });
+}
+
+/**
+ * Corrects the last day of a residency that has ended. No other field can change. If the new day has not passed, or is
+ * null, the person gets their access back, unless a manager has revoked it or their account is deleted.
+ * @throws IllegalResidencyStepError, StayEmptyError, AlreadyClaimedError
  */
 async function correctLastDay(
   tx: Tx<"residency">,
   residency: ResidencyDoc,
-  { to = null, ...otherChanges }: StayChange,
+  { to, ...otherChanges }: StayChange,
+  { actorId, hasAccount }: { actorId: string; hasAccount: boolean },
 ): Promise<ResidencyDoc> {
+  const { status, method, isContinued } = residency;
+  const illegalStep = () => new IllegalResidencyStepError(status, status, []);
+  if (to === undefined || Object.keys(otherChanges).length > 0) throw illegalStep();
   const stay = { from: residency.from ?? null, to };
-  if (
-    Object.keys(otherChanges).length > 0 ||
-    !hasEnded(stay, await loadTimeZone(tx, residency), tx.now)
-  )
-    throw new IllegalResidencyStepError(residency.status, residency.status, []);
+  if (!hasEnded(stay, await loadTimeZone(tx, residency), tx.now)) {
+    if (status !== "ended" || !method || isContinued || !hasAccount) throw illegalStep();
+    return continueResidency(tx, residency, { stay, actorId });
+  }
   checkDayOrder(stay);
   // `actorId` and `updatedAt` stay unchanged, because they record who ended the residency and when. A code or a contact
   // lets a removed person rejoin only if it was created after that time.

@@ -30,7 +30,7 @@ interface Caller {
 }
 
 /** Who may make a change to a residency. Residents may only end their own residency. */
-export type AllowedActors = "manager" | "manager or resident";
+type AllowedActors = "manager" | "manager or resident";
 
 /**
  * Loads a residency, and checks that the caller may change it.

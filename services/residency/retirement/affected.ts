@@ -111,7 +111,12 @@ export async function vacateUnits(
     .toArray();
   await archivePayers(tx, await contacts(tx).find(where).toArray(), activeResidencies);
   for (const old of activeResidencies)
-    await closeNow(tx, old, old.status === "pending" ? "rejected" : "ended", { actorId });
+    await closeNow(
+      tx,
+      { ...old, isVacated: true },
+      old.status === "pending" ? "rejected" : "ended",
+      { actorId },
+    );
   await codes(tx).updateMany(buildUsableCodesFilter(where, tx.now), {
     $set: { revokedAt: tx.now },
   });

@@ -1,18 +1,16 @@
 /** Restores a unit's residents and contacts when its retirement is undone. */
 import type { Tx } from "#backbone";
-import { newId } from "#backbone/basics";
 import { type ContactDoc, contactKey, toStay } from "../contacts/contacts.ts";
 import { publishContactListUpdated } from "../events.ts";
-import { buildJoinRequest, type ResidencyDoc, type UnitDoc } from "../model.ts";
+import type { UnitDoc } from "../model.ts";
 import {
   contacts,
   loadTimeZone,
   removedContacts,
   residencies,
   retirementSnapshots,
-  saveResidency,
 } from "../repository.ts";
-import { approveAndSave } from "../residencies/admit.ts";
+import { continueResidency } from "../residencies/change-stay.ts";
 import { hasEnded } from "../residencies/stay.ts";
 
 /**
@@ -37,41 +35,6 @@ export async function savePeopleSnapshot(
 }
 
 /**
- * Creates a new residency to replace one that the unit's retirement ended, because an ended residency can't be
- * reopened. It keeps the first and last day. It also keeps the creation time, which decides which of the unit's people
- * is charged.
- */
-async function recreateResidency(
-  tx: Tx<"residency">,
-  unit: UnitDoc,
-  endedResidency: ResidencyDoc,
-  actorId: string,
-): Promise<void> {
-  const { userId, relation, method, createdAt, contactId } = endedResidency;
-  const stay = toStay(endedResidency);
-  if (!method || hasEnded(stay, await loadTimeZone(tx, endedResidency), tx.now)) return;
-  await saveResidency(
-    tx,
-    { ...endedResidency, isContinued: true, version: endedResidency.version + 1 },
-    endedResidency,
-  );
-  const requestedResidency: ResidencyDoc = {
-    ...buildJoinRequest(newId(), userId, unit, relation, createdAt),
-    ...(contactId && { contactId }),
-    isRestored: true,
-  };
-  await approveAndSave(tx, {
-    unit,
-    existingResidency: null,
-    requestedResidency,
-    method,
-    actorId,
-    relation,
-    stay,
-  });
-}
-
-/**
  * Restores the unit's residents and contacts from the snapshot taken at its retirement. The snapshot expires after 30
  * days. After that, only the names of owners and tenants who had no account can be restored.
  * @param unit the unit, already restored
@@ -88,8 +51,11 @@ export async function restorePeople(
     at: removedAt,
   });
   const $in = snapshot?.residents.map(({ _id }) => _id) ?? [];
-  for (const old of await residencies(tx).find({ _id: { $in } }).toArray())
-    await recreateResidency(tx, unit, old, actorId);
+  for (const old of await residencies(tx).find({ _id: { $in } }).toArray()) {
+    const stay = toStay(old);
+    if (!hasEnded(stay, await loadTimeZone(tx, old), tx.now))
+      await continueResidency(tx, old, { stay, actorId, isRestored: true });
+  }
   const entries = new Map(snapshot?.contacts.map((contact) => [contact._id, contact]));
   const ids = new Set(snapshot?.contacts.map(({ id }) => id));
   const removedFilter = { buildingId, unitId, removedAt };

@@ -12,7 +12,7 @@ import { packList, unpackList } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import { buildOfferJob } from "../contacts/offers.ts";
-import { ContactsInvalidError } from "../errors.ts";
+import { ContactsInvalidError, ImportUnclearError } from "../errors.ts";
 import {
   publishContactListUpdated,
   publishUnitEvent,
@@ -27,8 +27,10 @@ import {
   residencies,
   UNITS,
 } from "../repository.ts";
-import { changeStay } from "../residencies/change-stay.ts";
+import { applyLastDay, changeStay } from "../residencies/change-stay.ts";
 import { loadAccounts } from "../residencies/claimants.ts";
+import { JOINED_STATUS_FILTER } from "../residencies/view-person.ts";
+import { dismissQuestion } from "../sales/questions.ts";
 import type {
   ImportInput,
   ImportPlan,
@@ -37,6 +39,8 @@ import type {
   planImport,
 } from "./import-plan.ts";
 import type { PlanOptions } from "./list-plan.ts";
+import type { StayPlan } from "./list-stays.ts";
+import { loadFormerPeople } from "./load-former-people.ts";
 
 const planInWorker = inWorker<typeof planImport>(
   new URL("./import-plan.ts", import.meta.url),
@@ -65,16 +69,11 @@ type ImportResult = ImportPlan["told"] & {
   areas: number;
 };
 
-const buildResidentsFilter = (buildingId: string) => ({
-  buildingId,
-  status: { $in: ["verified" as const, "upcoming" as const] },
-});
-
 /**
  * Imports a list of units and people, or only reports the changes if `dryRun` is set.
  * @param buildResponse turns the result into the API response. It runs inside the transaction, so that the response is
  * stored and can be returned again if the client retries the request.
- * @throws InvalidInputError, ContactsInvalidError
+ * @throws InvalidInputError, ContactsInvalidError, ImportUnclearError
  */
 export async function importList<R>(
   { store, call, registry, actor }: Caller,
@@ -84,10 +83,10 @@ export async function importList<R>(
 ): Promise<R> {
   const building = await findManagedBuilding(store.db, id, actor);
   const { _id: buildingId } = building;
-  const userIds = await residencies(store.db).distinct(
-    "userId",
-    buildResidentsFilter(buildingId),
-  );
+  const userIds = await residencies(store.db).distinct("userId", {
+    buildingId,
+    method: { $ne: null },
+  });
   const accounts = await loadAccounts(call, userIds);
   const hasBilling = isInstalled(registry, "billing");
   return store.inTransaction(async (tx) => {
@@ -100,6 +99,7 @@ export async function importList<R>(
     });
     if (plan.faults > 0 && !partial && !dryRun)
       throw new ContactsInvalidError(plan.told.rejected, plan.faults, plan.told.table);
+    if (plan.told.warnings && !dryRun) throw new ImportUnclearError(plan.told.warnings);
     if (!dryRun)
       await applyPlan(tx, plan, buildingId, actor.userId, list.validFrom ?? null);
     return buildResponse({
@@ -115,19 +115,22 @@ export async function importList<R>(
 
 async function loadPackedBuilding(
   tx: Tx<"residency">,
-  { _id: buildingId, timeZone }: BuildingDoc,
+  building: BuildingDoc,
   accounts: Awaited<ReturnType<typeof loadAccounts>>,
 ): Promise<PackedBuilding> {
+  const { _id: buildingId, timeZone } = building;
   const loadAll = async <D>(name: string, filter: object = { buildingId }) =>
     (await tx.collection(name).find(filter, { batchSize: CHUNK_SIZE }).toArray()) as D[];
-  const joinedResidencies = await loadAll<ResidencyDoc>(
-    RESIDENCIES,
-    buildResidentsFilter(buildingId),
-  );
+  const joinedResidencies = await loadAll<ResidencyDoc>(RESIDENCIES, {
+    buildingId,
+    status: JOINED_STATUS_FILTER,
+  });
+  const units = await loadAll<UnitDoc>(UNITS);
   return {
     buildingId,
     timeZone,
-    units: await packList(await loadAll<UnitDoc>(UNITS)),
+    units: await packList(units),
+    former: await packList(await loadFormerPeople(tx, building, units, accounts)),
     people: await packList(await loadAll<ContactDoc>(CONTACTS)),
     joined: await packList(
       joinedResidencies.map((residency) => ({
@@ -157,16 +160,24 @@ async function applyPlan(
       publishUnitUpdated(tx, unit, actorId, ["floor", "share", "staircase"]);
   for await (const batch of inChunks(plan.areas))
     tx.publish("unit_areas.imported", { buildingId, units: [...batch], from });
-  for (const { residencyId, changes } of plan.stays) {
-    const old = await residencies(tx).findOne({ _id: residencyId });
-    if (old) await changeStay(tx, old, changes, actorId);
-  }
+  for (const stay of plan.stays) await applyStayPlan(tx, stay, actorId);
+  for (const owner of plan.jointOwners) await dismissQuestion(tx, "later_owner", owner);
   publishContactListUpdated(tx, buildingId, actorId, {
     added: people.added.length - replacedContactIds.length,
     changed: people.changed.length + replacedContactIds.length,
   });
   if (people.added.some(({ email }) => email !== null))
     await tx.schedule(buildOfferJob(buildingId, tx.now));
+}
+
+async function applyStayPlan(
+  tx: Tx<"residency">,
+  { residencyId, changes, lastDay }: StayPlan,
+  actorId: string,
+): Promise<void> {
+  const old = await residencies(tx).findOne({ _id: residencyId });
+  if (old && lastDay) await applyLastDay(tx, old, lastDay, actorId);
+  else if (old) await changeStay(tx, old, changes, actorId);
 }
 
 /**

@@ -12,6 +12,7 @@ import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas"
 import { type PackedList, packList, unpackList } from "#shared/workers/packed";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { UnitDoc } from "../model.ts";
+import type { KnownPerson } from "./list-known.ts";
 import { type Changes, type ListPlan, type PlanOptions, planList } from "./list-plan.ts";
 import type { ImportRow } from "./list-rows.ts";
 import type { JoinedResident, StayPlan } from "./list-stays.ts";
@@ -30,6 +31,7 @@ export interface ImportInput extends TableOptions {
   shareFactor?: number;
   validFrom?: string;
   isSamePerson?: boolean;
+  answers?: string;
 }
 
 export interface PackedBuilding {
@@ -38,6 +40,7 @@ export interface PackedBuilding {
   units: PackedList<UnitDoc>;
   people: PackedList<ContactDoc>;
   joined: PackedList<JoinedResident>;
+  former: PackedList<KnownPerson>;
 }
 
 export interface PackedChanges<D> {
@@ -51,12 +54,15 @@ export interface ImportPlan {
   people: PackedChanges<ContactDoc>;
   replaced: string[];
   stays: StayPlan[];
+  jointOwners: ListPlan["jointOwners"];
   areas: ListPlan["areas"];
   faults: number;
   /** The part of the plan that is reported in the response. Its lists are cut to a maximum length. */
   told: {
     rejected: FieldError[];
     warnings?: FieldError[];
+    addedPeople: ListPlan["addedPeople"];
+    sellers?: ListPlan["sellers"];
     leftOut: LeftOut[];
     leftOutCount: number;
     shareFactor: number;
@@ -83,7 +89,7 @@ const AREAS_LEFT_OUT = toLeftOut(
  */
 export async function planImport(
   list: ImportInput,
-  { buildingId, timeZone, units, people, joined }: PackedBuilding,
+  { buildingId, timeZone, units, people, joined, former }: PackedBuilding,
   rules: ImportRules,
 ): Promise<ImportPlan> {
   const country = list.country ?? findCountryByTimeZone(timeZone);
@@ -99,12 +105,16 @@ export async function planImport(
       units: await unpackList(units),
       people: await unpackList(people),
       joined: await unpackList(joined),
+      former: await unpackList(former),
     },
     {
       ...rules,
       newId,
       validFrom: list.validFrom,
       isSamePerson: list.isSamePerson,
+      answers: new Map(
+        list.answers?.split(",").map((pair) => pair.split(":") as [string, string]),
+      ),
       readPhone: await loadPhoneParser(country),
       today: DateTime.fromJSDate(rules.now, { zone: timeZone }).toISODate() ?? "",
       // Shares are stored as whole numbers. A file's decimal shares are multiplied by a factor that is derived later.
@@ -123,13 +133,16 @@ export async function planImport(
     people: await packChanges(plan.people),
     replaced: plan.replaced,
     stays: plan.stays,
+    jointOwners: plan.jointOwners,
     areas: mustSkipAreas ? [] : plan.areas,
     faults: plan.faults.length,
     told: {
       rejected: plan.faults.slice(0, TABLE_LIMITS.maxTold),
-      ...(plan.warnings.length > 0 && {
-        warnings: plan.warnings.slice(0, TABLE_LIMITS.maxTold),
+      ...(plan.questions.length > 0 && {
+        warnings: plan.questions.slice(0, TABLE_LIMITS.maxTold),
       }),
+      addedPeople: plan.addedPeople.slice(0, TABLE_LIMITS.maxTold),
+      ...(plan.sellers.length > 0 && { sellers: plan.sellers }),
       leftOut: leftOut.slice(0, TABLE_LIMITS.maxTold),
       leftOutCount: leftOut.length,
       shareFactor: plan.shareFactor,

@@ -1,6 +1,6 @@
 /**
  * Computes the new and changed units and contacts for an import. A dry run reports the same plan that a real import
- * carries out. A row with an error is skipped as a whole, and an import never removes a unit or a person.
+ * carries out. A row with an error is skipped as a whole, and an import never deletes a unit or a person.
  */
 
 import { type FieldError, normalizeLine } from "#backbone/basics";
@@ -17,16 +17,12 @@ import type { LeftOut } from "#shared/tables/schemas";
 import { nameKey, unitKey } from "#shared/text/name-key";
 import { contactKey } from "../contacts/contact-key.ts";
 import type { ContactDoc } from "../contacts/contacts.ts";
-import {
-  applyContactChanges,
-  buildSaleWarning,
-  chooseContactDetails,
-  mayBeNewPerson,
-} from "../contacts/correct-contact.ts";
+import { applyContactChanges, toPredecessor } from "../contacts/correct-contact.ts";
 import type { UnitDoc } from "../model.ts";
 import { MAX_STAIRCASE_LENGTH } from "../schemas.ts";
 import { changeShare } from "../units/history.ts";
 import { UnitsByName } from "../units/units-by-name.ts";
+import { type KnownPerson, listKnownPeople } from "./list-known.ts";
 import {
   type Column,
   formatCellPath,
@@ -36,13 +32,7 @@ import {
   readLine,
   readPerson,
 } from "./list-rows.ts";
-import {
-  groupOwners,
-  isNewOwner,
-  type OwnerRow,
-  warnAboutOmittedOwner,
-  warnAboutSellerDetails,
-} from "./list-sales.ts";
+import { getName, type NewOwner, planSales } from "./list-sales.ts";
 import {
   computeShareFactor,
   readArea,
@@ -50,6 +40,7 @@ import {
   reconcileShareFactor,
 } from "./list-shares.ts";
 import { type JoinedResident, type StayPlan, StayPlanner } from "./list-stays.ts";
+import { type CheckedRow, SuccessionChecker } from "./list-successions.ts";
 import { createAddressMapper } from "./listed-address.ts";
 
 export interface BuildingState {
@@ -57,6 +48,8 @@ export interface BuildingState {
   units: readonly UnitDoc[];
   people: readonly ContactDoc[];
   joined: readonly JoinedResident[];
+  /** The people who have left, and have no contact any more. */
+  former: readonly KnownPerson[];
 }
 export interface PlanOptions {
   now: Date;
@@ -77,6 +70,8 @@ export interface PlanOptions {
   /** The first day from which new units and changed shares count for the fees. */
   validFrom?: string | undefined;
   isSamePerson?: boolean | undefined;
+  /** The answers to the import's questions, by the id of the person whom each is about. */
+  answers: ReadonlyMap<string, string>;
 }
 /** The added and changed documents in their new state, and the number of unchanged documents. */
 export interface Changes<D> {
@@ -88,15 +83,20 @@ export interface ListPlan {
   units: Changes<UnitDoc>;
   people: Changes<ContactDoc>;
   /**
-   * The `_id`s of the stored contacts to delete. The import gives each of them an e-mail address, which is part of the
-   * `_id`, so they are inserted again under a new `_id`.
+   * The `_id`s of the stored contacts to delete. The import changes their e-mail address, which is part of the `_id`,
+   * so they are inserted again under a new `_id`.
    */
   replaced: string[];
   stays: StayPlan[];
   areas: { unitId: string; area: number }[];
   shareFactor: number;
   faults: FieldError[];
-  warnings: FieldError[];
+  /** What the rows leave unclear. The plan assumes that each such row adds its person, and that nobody has sold. */
+  questions: FieldError[];
+  sellers: { name: string; lastDay: string; losesAccess: boolean }[];
+  /** The new owners who are confirmed to share their unit with an earlier owner. */
+  jointOwners: ContactDoc[];
+  addedPeople: { unitName: string; name: string }[];
   leftOut: LeftOut[];
 }
 
@@ -129,13 +129,8 @@ function planRows(
   building: BuildingState,
   options: PlanOptions,
 ): ListPlan {
-  const skippedItems: LeftOut[] = [];
-  const people = new ContactPlanner(building, options, skippedItems);
-  const stays = new StayPlanner(building.joined, options.today, skippedItems);
-  const toListedAddress = createAddressMapper(building.people, building.joined);
+  const people = new PeoplePlanner(building, options);
   const errors: FieldError[] = [];
-  const listedResidents = new Set<JoinedResident | undefined>();
-  const newOwners: OwnerRow[] = [];
   for (const row of rows) {
     const { read: parsedUnit, faults: unitErrors } = units.read(row);
     const { person, faults: personErrors } = readPerson(row, options);
@@ -152,37 +147,15 @@ function planRows(
       });
     errors.push(...rowErrors);
     if (rowErrors.length > 0 || !parsedUnit) continue;
-    const { _id: unitId } = units.put(parsedUnit);
-    if (Object.keys(person).length === 0) continue;
-    const rowPerson = people.dropSharedAddress(
-      row,
-      unitId,
-      toListedAddress(unitId, person),
-    );
-    const isListed = people.has(unitId, rowPerson);
-    const previousContact = people.put(row, unitId, rowPerson);
-    const resident = stays.put(row, unitId, rowPerson, previousContact);
-    listedResidents.add(resident);
-    const isNew =
-      (!isListed && !resident) ||
-      isNewOwner(previousContact, rowPerson, options.isSamePerson);
-    if (rowPerson.relation === "owner" && isNew)
-      newOwners.push({ row, unitId, rowPerson });
+    const unit = units.put(parsedUnit);
+    if (Object.keys(person).length > 0) people.put(row, unit, person);
   }
-  people.checkOwners(
-    newOwners,
-    building.joined.filter((resident) => !listedResidents.has(resident)),
-  );
   return {
+    ...people.finish(),
     units: units.changes(),
-    people: people.changes(),
-    replaced: [...people.replaced],
-    stays: stays.changes(),
     areas: units.areas(),
     shareFactor: units.shareFactor,
     faults: errors,
-    warnings: people.warnings,
-    leftOut: skippedItems,
   };
 }
 
@@ -376,46 +349,141 @@ class UnitPlanner {
   }
 }
 
+/** Plans what the rows mean for the contacts and the residencies, and asks where that is unclear. */
+class PeoplePlanner {
+  readonly #options: PlanOptions;
+  readonly #notes: Pick<ListPlan, "questions" | "leftOut"> = {
+    questions: [],
+    leftOut: [],
+  };
+  readonly #knownPeople: KnownPerson[];
+  readonly #contacts: ContactPlanner;
+  readonly #stays: StayPlanner;
+  readonly #successions: SuccessionChecker;
+  readonly #toListedAddress: ReturnType<typeof createAddressMapper>;
+  readonly #listedResidencyIds = new Set<string>();
+  readonly #newOwners: NewOwner[] = [];
+  readonly #addedPeople: ListPlan["addedPeople"] = [];
+  constructor(building: BuildingState, options: PlanOptions) {
+    this.#options = options;
+    this.#toListedAddress = createAddressMapper(building.people, building.joined);
+    this.#knownPeople = listKnownPeople(building);
+    this.#contacts = new ContactPlanner(building, options, this.#notes.leftOut);
+    this.#stays = new StayPlanner(building.joined, options.today, this.#notes.leftOut);
+    this.#successions = new SuccessionChecker(
+      this.#knownPeople,
+      building,
+      options,
+      this.#notes,
+    );
+  }
+
+  put(
+    row: ImportRow,
+    { _id: unitId, name: unitName }: UnitDoc,
+    rowPerson: RowPerson,
+  ): void {
+    const checked = this.#successions.check(
+      row,
+      unitId,
+      this.#contacts.dropSharedAddress(
+        row,
+        unitId,
+        this.#toListedAddress(unitId, rowPerson),
+      ),
+    );
+    if (!checked) return;
+    const person = this.#contacts.addStoredAddress(unitId, checked.person);
+    const { before, contact } = this.#contacts.put(row, unitId, { ...checked, person });
+    const resident = this.#stays.put(row, unitId, person, before);
+    if (resident) this.#listedResidencyIds.add(resident._id);
+    const isAdded = before ? beginsNewStay(before, contact) : !resident;
+    if (isAdded) this.#addedPeople.push({ unitName, name: getName(contact) });
+    if (person.relation !== "owner") return;
+    // The unchanged first day of a tenant who buys the unit is that of the lease, and not that of the sale.
+    const from = person.from === checked.match?.from ? null : person.from;
+    if (isAdded || (resident ?? before)?.relation !== "owner")
+      this.#newOwners.push({ row, contact, from: from ?? undefined });
+  }
+
+  /** Plans the sales, and returns all changes. Call it after the last row. */
+  finish(): Omit<ListPlan, "units" | "areas" | "shareFactor" | "faults"> {
+    const omittedOwners = this.#knownPeople.filter(
+      (known) =>
+        known.relation === "owner" &&
+        !this.#listedResidencyIds.has(known.residencyId ?? "") &&
+        !this.#contacts.isInFile(known),
+    );
+    const { sales, jointOwners, questions } = planSales(
+      this.#newOwners,
+      omittedOwners,
+      this.#options,
+    );
+    for (const { seller, lastDay } of sales)
+      if (seller.residencyId) this.#stays.setLastDay(seller.residencyId, lastDay);
+      else if (seller.contact) this.#contacts.setLastDay(seller.contact, lastDay);
+    return {
+      people: this.#contacts.changes(),
+      replaced: [...this.#contacts.replaced],
+      stays: this.#stays.changes(),
+      questions: [...this.#notes.questions, ...questions],
+      sellers: sales.map(({ seller, ...sale }) => ({ name: getName(seller), ...sale })),
+      jointOwners,
+      addedPeople: this.#addedPeople,
+      leftOut: this.#notes.leftOut,
+    };
+  }
+}
+
+/** Returns whether a change gives the contact another person, or brings back one who has left. */
+const beginsNewStay = (before: ContactDoc, after: ContactDoc): boolean =>
+  (after.predecessors?.length ?? 0) > (before.predecessors?.length ?? 0) ||
+  (!!before.to && after.to === null);
+
 class ContactPlanner {
   readonly replaced = new Set<string>();
-  readonly warnings: FieldError[] = [];
   readonly #building: BuildingState;
   readonly #options: PlanOptions;
   readonly #tracker: ChangeTracker<ContactDoc>;
   readonly #skippedItems: LeftOut[];
+  /** The stored contacts, by the `_id` that they would have without an e-mail address. */
+  readonly #storedByName: Map<string, ContactDoc>;
   /** The position and the name of the first row for each contact, by the contact's `_id`. */
   readonly #firstRows = new Map<string, { place: string; name: string | null }>();
   constructor(building: BuildingState, options: PlanOptions, skippedItems: LeftOut[]) {
     this.#building = building;
     this.#options = options;
     this.#tracker = new ChangeTracker(building.people);
+    this.#storedByName = new Map(
+      building.people.map((contact) => [
+        contactKey({ ...contact, email: null }),
+        contact,
+      ]),
+    );
     this.#skippedItems = skippedItems;
   }
 
-  has = (unitId: string, { email = null, name = null }: RowPerson): boolean =>
-    [email, null].some((address) =>
-      this.#tracker.get(contactKey({ unitId, email: address, name })),
+  /** Returns whether a row has named the person. Call it after the last row. */
+  isInFile = ({ contact, ...known }: KnownPerson): boolean =>
+    [contact?._id ?? "", contactKey({ ...known, email: null })].some(
+      (key) => this.#firstRows.has(key) || this.replaced.has(key),
     );
 
-  /**
-   * Adds a warning for each new owner whose unit has another owner who is missing from the imported list. The unit may
-   * have been sold without a last day for the seller. Call it after the last row.
-   * @param residents the residents who appear in no row
-   */
-  checkOwners(owners: readonly OwnerRow[], residents: readonly JoinedResident[]): void {
-    const entries = this.#building.people.filter(
-      ({ _id }) => !this.#firstRows.has(_id) && !this.replaced.has(_id),
-    );
-    const omittedOwners = groupOwners(entries, residents);
-    for (const { row, unitId, rowPerson } of owners)
-      this.warnings.push(
-        ...warnAboutOmittedOwner(
-          row,
-          rowPerson,
-          omittedOwners.get(unitId) ?? [],
-          this.#options.today,
-        ),
-      );
+  setLastDay(contact: ContactDoc, to: string): void {
+    this.#tracker.set({ ...contact, to });
+  }
+
+  /** Gives a row without an e-mail address that of the contact with its name, because a blank cell keeps the value. */
+  addStoredAddress(unitId: string, person: RowPerson): RowPerson {
+    const key = contactKey({ unitId, email: null, name: person.name ?? null });
+    const stored = this.#storedByName.get(key);
+    return person.email ||
+      this.#tracker.get(key) ||
+      !stored?.email ||
+      this.#firstRows.has(stored._id) ||
+      !this.#tracker.get(stored._id)
+      ? person
+      : { ...person, email: stored.email };
   }
 
   /**
@@ -450,9 +518,14 @@ class ContactPlanner {
 
   /**
    * Adds or updates the contact for this row.
-   * @returns the contact as it was before this row, or undefined if it is new
+   * @returns the contact, and its state before this row unless it is new
    */
-  put(row: ImportRow, unitId: string, person: RowPerson): ContactDoc | undefined {
+  put(
+    row: ImportRow,
+    unitId: string,
+    checked: CheckedRow,
+  ): { before: ContactDoc | undefined; contact: ContactDoc } {
+    const { person } = checked;
     const { email = null, name = null } = person;
     const _id = contactKey({ unitId, email, name });
     const { place: firstRowPosition = row.place, name: seenName = null } =
@@ -468,65 +541,78 @@ class ContactPlanner {
         ),
       );
     this.#firstRows.set(_id, { place: firstRowPosition, name: seenName ?? name });
-    const oldContact = this.#tracker.get(_id);
-    if (oldContact) {
-      this.#change(row, oldContact, person);
-      return oldContact;
-    }
+    const before =
+      this.#tracker.get(_id) ??
+      (name ? this.#tracker.get(contactKey({ unitId, email: null, name })) : undefined);
     const { newId, now } = this.#options;
-    const baseContact = {
-      id: newId(),
-      buildingId: this.#building.buildingId,
-      unitId,
-      email,
-      userId: null,
-      createdAt: now,
-    };
-    this.#tracker.set({
-      ...baseContact,
-      ...this.#takeNameOnlyContact(unitId, person),
-      ...person,
-      _id,
-    });
-    return undefined;
+    const { buildingId } = this.#building;
+    let contact: ContactDoc = before
+      ? this.#change(row, before, checked)
+      : {
+          _id,
+          id: newId(),
+          buildingId,
+          unitId,
+          email,
+          userId: null,
+          createdAt: now,
+          ...person,
+        };
+    if (before && contact.email !== before.email) {
+      const { invitation: _, ...fields } = contact;
+      contact = { ...fields, _id: contactKey(contact) };
+      if (this.#tracker.isStored(before._id)) this.replaced.add(before._id);
+      this.#tracker.forget(before._id);
+    }
+    this.#tracker.set(contact);
+    return { before, contact };
   }
 
-  #change(row: ImportRow, oldContact: ContactDoc, person: RowPerson): void {
-    const { isSamePerson } = this.#options;
-    // A blank cell normally keeps the stored phone number. If the row replaces a unit's seller with the buyer, the
-    // number is cleared instead, because it is the seller's.
-    const details = chooseContactDetails(oldContact, person, isSamePerson);
-    const changes = diffFields<ContactDoc>(oldContact, {
-      ...(details && { phone: details.phone }),
-      ...person,
+  #change(
+    row: ImportRow,
+    oldContact: ContactDoc,
+    { person, replacesContact }: CheckedRow,
+  ): ContactDoc {
+    const { now, newId, today } = this.#options;
+    const { to, name, userId, predecessors = [] } = oldContact;
+    const fields = this.#dropOutdatedLastDay(row, oldContact, person);
+    // The address has served to find the contact. A repeated row must not give it to the new person.
+    if (replacesContact) delete fields.email;
+    const { from } = fields;
+    const isReturn =
+      userId === null && to && from && from > to && (to < today || !fields.to);
+    if (isReturn) fields.to ??= null;
+    const changes = diffFields<ContactDoc>(oldContact, fields);
+    if (!changes) return oldContact;
+    const isSamePerson = !replacesContact;
+    const contact = applyContactChanges(oldContact, changes, {
+      now,
+      newId,
+      isSamePerson,
     });
-    if (isSamePerson === undefined && mayBeNewPerson(oldContact, person))
-      this.warnings.push({
-        path: formatCellPath(row, "name"),
-        ...buildSaleWarning(oldContact.name ?? "", person.name ?? ""),
-      });
-    if (isSamePerson === false && mayBeNewPerson(oldContact, person))
-      this.warnings.push(...warnAboutSellerDetails(row, person, oldContact));
-    this.#tracker.set(
-      changes ? applyContactChanges(oldContact, changes, this.#options) : oldContact,
+    // A person who returns keeps their earlier stay, for which they may have been charged.
+    return isReturn && isSamePerson && name
+      ? {
+          ...contact,
+          predecessors: [...predecessors, toPredecessor(oldContact, from, now)],
+        }
+      : contact;
+  }
+
+  #dropOutdatedLastDay(
+    row: ImportRow,
+    contact: ContactDoc,
+    person: RowPerson,
+  ): RowPerson {
+    const { to, ...withoutLastDay } = person;
+    if (!to || to === contact.to || !contact.formerLastDays?.includes(to))
+      return { ...person };
+    const finding = createFinding(
+      "LAST_DAY_CHANGED",
+      "is not imported, because a manager has changed this last day on the contact",
     );
-  }
-
-  /**
-   * Removes and returns the contact that has the person's name but no e-mail address, so that the contact with the
-   * address can replace it.
-   */
-  #takeNameOnlyContact(
-    unitId: string,
-    { email, name }: RowPerson,
-  ): ContactDoc | undefined {
-    if (!email || !name) return undefined;
-    const nameOnlyContact = this.#tracker.get(contactKey({ unitId, email: null, name }));
-    if (!nameOnlyContact) return undefined;
-    if (this.#tracker.isStored(nameOnlyContact._id))
-      this.replaced.add(nameOnlyContact._id);
-    this.#tracker.forget(nameOnlyContact._id);
-    return nameOnlyContact;
+    this.#skippedItems.push(toLeftOut(formatCellPath(row, "to"), finding));
+    return withoutLastDay;
   }
 
   changes = (): Changes<ContactDoc> => this.#tracker.changes();

@@ -1,96 +1,94 @@
-/**
- * Detects signs in an import that a unit was sold, such as a buyer's name in place of the seller's. The import only
- * warns about them, and does not move the seller out.
- */
+/** Asks about each owner whom an import omits while it adds another owner: has the unit been sold, or do both own it? */
 import type { FieldError } from "#backbone/basics";
 import { createFinding } from "#shared/tables/findings";
-import type { ContactDoc, ContactFields } from "../contacts/contacts.ts";
-import { mayBeNewPerson } from "../contacts/correct-contact.ts";
-import { formatCellPath, type ImportRow, type RowPerson } from "./list-rows.ts";
-import type { JoinedResident } from "./list-stays.ts";
+import type { ContactDoc } from "../contacts/contacts.ts";
+import { shiftDay } from "../units/days.ts";
+import type { KnownPerson } from "./list-known.ts";
+import type { ListPlan, PlanOptions } from "./list-plan.ts";
+import { formatCellPath, type ImportRow } from "./list-rows.ts";
 
-type Owner = Partial<ContactFields>;
-
-export interface OwnerRow {
+export interface NewOwner {
   row: ImportRow;
-  unitId: string;
-  rowPerson: RowPerson;
+  contact: ContactDoc;
+  /** The first day as an owner, if the row gives one. */
+  from: string | undefined;
 }
 
+interface Sale {
+  seller: KnownPerson;
+  lastDay: string;
+  /** True if the seller has joined, and the last day has passed. */
+  losesAccess: boolean;
+}
+
+export const getName = ({ name, email }: Pick<ContactDoc, "name" | "email">): string =>
+  name ?? email ?? "";
+
 /**
- * Groups the owners by unit. For an owner who has joined, it uses the residency and not the contact, because the
- * residency has the valid dates.
+ * Applies the answers about the omitted owners whose time in a unit overlaps that of a new owner. A sale ends the
+ * seller's time on the day before the first buyer's first day, so it stays a question until the file has that day.
  */
-export function groupOwners(
-  entries: readonly ContactDoc[],
-  residents: readonly JoinedResident[],
-): Map<string, Owner[]> {
-  const people = [
-    ...entries.filter(({ userId }) => userId === null),
-    ...residents.map((resident) => ({
-      ...resident,
-      name: resident.account?.displayName ?? null,
-    })),
-  ];
-  return Map.groupBy(
-    people.filter(({ relation }) => relation === "owner"),
-    ({ unitId }) => unitId,
+export function planSales(
+  newOwners: readonly NewOwner[],
+  omittedOwners: readonly KnownPerson[],
+  { answers, today }: PlanOptions,
+): Pick<ListPlan, "questions" | "jointOwners"> & { sales: Sale[] } {
+  const ownersByUnit = Map.groupBy(
+    newOwners.toSorted((a, b) => (a.from ?? "9").localeCompare(b.from ?? "9")),
+    ({ contact }) => contact.unitId,
   );
+  const plan: ReturnType<typeof planSales> = {
+    questions: [],
+    jointOwners: [],
+    sales: [],
+  };
+  for (const omitted of omittedOwners) {
+    const buyers = (ownersByUnit.get(omitted.unitId) ?? []).filter(
+      ({ from = today, contact: { to } }) =>
+        (omitted.to ?? from) >= from && (!to || to >= (omitted.from ?? "")),
+    );
+    if (!buyers[0]) continue;
+    const sale = toSale(omitted, buyers[0], today);
+    const answer = answers.get(omitted.id);
+    if (answer === "joint")
+      plan.jointOwners.push(...buyers.map(({ contact }) => contact));
+    else if (answer === "sold" && sale) plan.sales.push(sale);
+    else plan.questions.push(buildQuestion(omitted, buyers[0], sale));
+  }
+  return plan;
 }
 
-/**
- * Returns true if an imported owner's row changes an existing contact into a new owner. Either the contact was a
- * tenant, who has bought the unit, or the row overwrites the seller with the buyer.
- * @param before the contact as it was before the row
- */
-export const isNewOwner = (
-  before: ContactDoc | undefined,
-  person: RowPerson,
-  isSamePerson: boolean | undefined,
-): boolean =>
-  before !== undefined &&
-  (before.relation === "tenant" || (!isSamePerson && mayBeNewPerson(before, person)));
-
-/**
- * Returns a warning if the buyer has the seller's e-mail address or phone number. The values are still imported,
- * because an heir or a spouse may really share them.
- */
-export const warnAboutSellerDetails = (
-  row: ImportRow,
-  buyer: RowPerson,
-  seller: Owner,
-): FieldError[] =>
-  (["email", "phone"] as const)
-    .filter((column) => buyer[column] && buyer[column] === seller[column])
-    .map((column) => ({
-      path: formatCellPath(row, column),
-      ...createFinding(
-        "DETAIL_OF_PREDECESSOR",
-        "was the previous person's, and is now the new person's. Unless both share it, change it on the contact",
-      ),
-    }));
-
-/**
- * Returns a warning if a new owner would share the unit with an existing owner whom the list omits. There is no warning
- * if all omitted owners leave before the new owner's first day.
- */
-export function warnAboutOmittedOwner(
-  row: ImportRow,
-  { name, email, from }: RowPerson,
-  omittedOwners: readonly Owner[],
+function toSale(
+  seller: KnownPerson,
+  { from }: NewOwner,
   today: string,
-): FieldError[] {
-  const owner = omittedOwners.find(({ to }) => !to || to >= (from ?? today));
-  if (!owner) return [];
-  const names = {
-    formerName: owner.name ?? owner.email ?? "",
-    name: name ?? email ?? "",
+): Sale | undefined {
+  if (!from || from <= (seller.from ?? "")) return undefined;
+  const lastDay = shiftDay(from, -1);
+  return { seller, lastDay, losesAccess: !!seller.residencyId && lastDay < today };
+}
+
+function buildQuestion(
+  omitted: KnownPerson,
+  { row, contact }: NewOwner,
+  sale: Sale | undefined,
+): FieldError {
+  const [formerName, personId] = [getName(omitted), omitted.id];
+  const effect = sale?.losesAccess ? " and ends the access at once" : "";
+  const advice = sale
+    ? `answer ${personId}:sold, which makes ${sale.lastDay} the last day${effect}`
+    : "give this row the buyer's first day, which must be after the seller's";
+  return {
+    path: formatCellPath(row, "name"),
+    ...createFinding(
+      "OWNER_OMITTED",
+      `adds an owner, and the list omits ${formerName}. For joint owners, answer ${personId}:joint. For a sale, ${advice}`,
+      {
+        formerName,
+        name: getName(contact),
+        personId,
+        ...(sale && { lastDay: sale.lastDay, losesAccess: sale.losesAccess }),
+      },
+    ),
   };
-  const message = `becomes a joint owner with ${names.formerName}, whom the list omits and who is still charged. After a sale, enter the seller's last day`;
-  return [
-    {
-      path: formatCellPath(row, "name"),
-      ...createFinding("OWNER_OMITTED", message, names),
-    },
-  ];
 }

@@ -17,6 +17,8 @@ export interface JoinedResident extends ResidencyDoc {
 export interface StayPlan {
   residencyId: string;
   changes: { relation?: Relation; from?: string; to?: string };
+  /** The last day of a seller. Unlike `changes.to`, it may have passed. */
+  lastDay?: string;
 }
 
 export class StayPlanner {
@@ -88,10 +90,14 @@ export class StayPlanner {
     return resident;
   }
 
+  setLastDay(residencyId: string, lastDay: string): void {
+    this.#plans.set(residencyId, { residencyId, changes: {}, lastDay });
+  }
+
   changes = (): StayPlan[] => [...this.#plans.values()];
 
   /**
-   * Returns why the import can't set these dates, or undefined if it can. An import must not take away a resident's
+   * Returns why the import can't set these dates, or undefined if it can. A row must not take away a resident's
    * access.
    */
   #findRefusalReason({ status, from, to }: JoinedResident): string | undefined {

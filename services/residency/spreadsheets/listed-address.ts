@@ -1,4 +1,5 @@
-import { type ContactDoc, contactKey } from "../contacts/contacts.ts";
+import { contactKey } from "../contacts/contact-key.ts";
+import type { ContactDoc } from "../contacts/contacts.ts";
 import type { RowPerson } from "./list-rows.ts";
 import type { JoinedResident } from "./list-stays.ts";
 

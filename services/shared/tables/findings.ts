@@ -10,7 +10,7 @@ export interface Finding {
   code: FindingCode;
   message: string;
   /** The values for the placeholders in a translation of the message. */
-  values?: Record<string, string | number | string[]>;
+  values?: Record<string, string | number | boolean | string[]>;
 }
 
 export const createFinding = (

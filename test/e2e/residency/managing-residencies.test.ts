@@ -43,7 +43,7 @@ describe("residency dates", () => {
     expect((await rest.as(nia).post("/tickets", ticket)).status).toBe(404);
   });
 
-  it("a resident can set their move-out date and a manager can change it, but an ended residency can't be reopened", async () => {
+  it("a resident can set their move-out date and a manager can change it, even after it has ended the residency", async () => {
     const unitId = await newUnit("Calendar 2");
     const oli = await rest.newPerson(admin, "Oli");
     const { id } = (
@@ -76,7 +76,9 @@ describe("residency dates", () => {
     expect(
       (await rest.as(oli).post(`/residencies/${id}/end`, { on: day(-2) })).body.status,
     ).toBe("ended");
-    expect((await manager().patch(`/residencies/${id}`, { to: null })).status).toBe(409);
+    expect(
+      (await manager().patch(`/residencies/${id}`, { to: day(20) })).body,
+    ).toMatchObject({ status: "verified", to: day(20) });
   });
 });
 

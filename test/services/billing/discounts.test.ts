@@ -114,7 +114,12 @@ it("rejects a fee correction if a credit note's discount is missing, is given tw
     amount: 500,
     reason: "Agreed",
   });
-  await records("updateContact", { id: contactId, name: "Bert", from: "2025-03-11" });
+  await records("updateContact", {
+    id: contactId,
+    name: "Bert",
+    from: "2025-03-11",
+    isSamePerson: false,
+  });
   for (const answers of [
     { discounts: [] },
     { discounts: [`${id}:501`] },

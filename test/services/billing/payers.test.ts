@@ -187,12 +187,13 @@ describe("identifying the payer", () => {
 
 describe("changing a contact's name and start date together", () => {
   const bert = { name: "Bert Buyer", email: "bert@example.com", from: "2025-04-01" };
+  const SALE = { isSamePerson: false };
   const SEPARATE_BALANCES = ["Anna Meier 31000", "Bert Buyer 31000"];
 
-  it("a start date after the days already charged counts as a sale, and the buyer gets none of the seller's invoices", async () => {
+  it("after a sale, the buyer gets none of the seller's invoices", async () => {
     const house = await openCharged();
     const [{ id }] = await house.invoices();
-    await records("updateContact", { id: house.contactId, ...bert });
+    await records("updateContact", { id: house.contactId, ...bert, ...SALE });
     expect([await house.corrections(), await listSplitAccounts(house)]).toEqual([[], []]);
     expect(await previewCharges(house, "2025-02")).toEqual(["Anna Meier 31000"]);
     await house.charge(APRIL);
@@ -207,9 +208,13 @@ describe("changing a contact's name and start date together", () => {
     expect(await previewCharges(house, MARCH)).toEqual(["Anna Meier 31000"]);
   });
 
-  it("the change also counts as a sale when it is made by an import or in a unit's payer list", async () => {
+  it("a sale can also be entered by an import or in a unit's payer list", async () => {
     const listed = await openCharged({ name: "Anna Meier", email: bert.email });
-    await records("importHouse", { id: listed.id, rows: [{ unit: "A1", ...bert }] });
+    await records("importHouse", {
+      id: listed.id,
+      rows: [{ unit: "A1", ...bert }],
+      ...SALE,
+    });
     const entered = await openHouse();
     const { unitId } = await entered.addFlat("A1");
     const enter = (holder) =>
@@ -217,7 +222,7 @@ describe("changing a contact's name and start date together", () => {
     await enter({ name: "Anna Meier" });
     await entered.charge(MARCH);
     const [holder] = (await bill("listFeeUnits", { id: entered.id })).items[0].holders;
-    await enter({ ...holder, ...bert });
+    await enter({ ...holder, ...bert, ...SALE });
     for (const house of [listed, entered]) {
       await house.charge(APRIL);
       expect([await house.balances(), await house.corrections()]).toEqual([
@@ -227,19 +232,28 @@ describe("changing a contact's name and start date together", () => {
     }
   });
 
-  it("the change counts as a sale only after the residency of the contact's user account has ended", async () => {
+  it("a sale can be entered only after the residency of the contact's user account has ended", async () => {
     const house = await openHouse();
     const { unitId, contactId: id } = await house.addFlat("A1", { name: "Anna Meier" });
     const residency = await join(unitId, "Anna Meier");
     const otto = await house.list(unitId, { name: "Otto" });
     const ottos = await join(unitId, "Otto");
     await house.charge(MARCH);
-    await records("updateContact", { id: otto.id, name: "Otto Oak", from: "2015-05-01" });
+    await records("updateContact", {
+      id: otto.id,
+      name: "Otto Oak",
+      from: "2015-05-01",
+      isSamePerson: true,
+    });
+    const sale = { id, name: bert.name, from: bert.from, ...SALE };
+    await expect(records("updateContact", sale)).rejects.toMatchObject({
+      code: "SUCCESSOR_UNCLEAR",
+    });
     expect(await previewCharges(house, APRIL)).toEqual(["Anna Meier 31000"]);
     for (const stay of [residency, ottos])
       await records("endResidency", { id: stay.id, on: "2025-03-31" });
     await records("deleteContact", { id: otto.id });
-    await records("updateContact", { id, name: bert.name, from: bert.from });
+    await records("updateContact", sale);
     await house.charge(APRIL);
     expect([await house.balances(), await house.corrections()]).toEqual([
       SEPARATE_BALANCES,
@@ -252,17 +266,16 @@ describe("changing a contact's name and start date together", () => {
     (way) => {
       it.each([
         [true, "2025-03-11", ["Anna Mayer 21000"], undefined],
-        [
-          false,
-          "2025-03-01",
-          ["Anna Mayer 31000", "Anna Meier 0"],
-          way === "import" ? "DETAIL_OF_PREDECESSOR" : undefined,
-        ],
+        [false, "2025-03-01", ["Anna Mayer 31000", "Anna Meier 0"], undefined],
         [
           undefined,
           "2025-03-11",
-          ["Anna Mayer 21000", "Anna Meier 10000"],
-          "PERSON_REPLACED",
+          ["Anna Meier 31000"],
+          {
+            contact: "SAME_PERSON_UNCLEAR",
+            import: "IMPORT_UNCLEAR",
+            "fee unit": "HOLDER_UNCLEAR",
+          }[way],
         ],
       ])(
         "the parameter isSamePerson (%s) decides whether the change is a name correction or a sale",
@@ -273,7 +286,7 @@ describe("changing a contact's name and start date together", () => {
           const samePersonAnswer = isSamePerson === undefined ? {} : { isSamePerson };
           const enter = (holder) =>
             bill("putFeeUnits", { id, units: [{ unitId, holders: [holder] }] });
-          const { warnings } = await {
+          const outcome = await {
             contact: () =>
               records("updateContact", { id: contactId, ...change, ...samePersonAnswer }),
             import: () =>
@@ -287,9 +300,11 @@ describe("changing a contact's name and start date together", () => {
               const [holder] = (await bill("listFeeUnits", { id })).items[0].holders;
               return enter({ ...holder, ...change, ...samePersonAnswer });
             },
-          }[way]();
+          }
+            [way]()
+            .catch((error) => error);
           await house.correct();
-          expect([await house.balances(), warnings?.[0].code]).toEqual([balances, code]);
+          expect([await house.balances(), outcome.code]).toEqual([balances, code]);
         },
       );
     },
@@ -298,12 +313,12 @@ describe("changing a contact's name and start date together", () => {
   it("a name correction that was mistaken for a sale can be undone, and isSamePerson is rejected where it can't apply", async () => {
     const { id, unitId, contactId, ...house } = await openCharged();
     const change = { id: contactId, name: "Anna Mayer", from: "2025-03-11" };
-    await records("updateContact", change);
-    expect(
-      await records("updateContact", { ...change, isSamePerson: true }),
-    ).toHaveProperty("warnings");
+    await records("updateContact", { ...change, ...SALE });
+    await expect(
+      records("updateContact", { ...change, isSamePerson: true }),
+    ).rejects.toMatchObject({ code: "SALE_CONFIRMED" });
     await rename(contactId, "Anna Meier");
-    expect(await rename(contactId, "Anna Mayer")).not.toHaveProperty("warnings");
+    await rename(contactId, "Anna Mayer");
     await house.correct();
     expect(await house.balances()).toEqual(["Anna Mayer 21000"]);
     await expect(
@@ -318,7 +333,6 @@ describe("changing a contact's name and start date together", () => {
   it.each([
     [{ isSamePerson: false }, false],
     [{ isSamePerson: true }, true],
-    [{}, true],
   ])(
     "after a name change with %o, the contact keeps the e-mail address and phone number: %s",
     async (answer, isKept) => {
@@ -354,20 +368,46 @@ describe("changing a contact's name and start date together", () => {
     },
   );
 
+  it("a unit's payer is overwritten without a question if that changes nothing, and a buyer doesn't get the seller's address", async () => {
+    const { id, addFlat } = await openHouse();
+    const { unitId } = await addFlat("A1");
+    async function enter(changes) {
+      const [holder] = (await bill("listFeeUnits", { id })).items[0]?.holders ?? [];
+      await bill("putFeeUnits", {
+        id,
+        units: [{ unitId, holders: [{ ...holder, ...changes }] }],
+      });
+      return (await bill("listFeeUnits", { id })).items[0].holders[0];
+    }
+    await enter({ name: "Ana" });
+    await enter({ name: "Anna", from: "2020-01-01", email: "anna@example.com" });
+    const sale = { name: "Bert", from: bert.from };
+    await expect(enter(sale)).rejects.toMatchObject({ code: "HOLDER_UNCLEAR" });
+    expect(await enter({ ...sale, ...SALE })).toMatchObject({
+      name: "Bert",
+      email: null,
+    });
+  });
+
   it("the seller keeps her opening balance after the sale", async () => {
     const house = await openHouse();
     const { contactId: id } = await house.addFlat("A1", { name: "Anna Meier" });
     const rows = [{ unit: "A1", amount: 31_000 }];
     await bill("importOpeningBalances", { id: house.id, day: "2025-01-01", rows });
-    await records("updateContact", { id, ...bert });
+    await records("updateContact", { id, ...bert, ...SALE });
     await house.charge(APRIL);
     expect(await house.balances()).toEqual(SEPARATE_BALANCES);
   });
 
-  it("a start date before all days already charged counts as a name correction, not as a sale", async () => {
+  it("a corrected name and first day keep the payer account", async () => {
     const house = await openCharged();
     const id = house.contactId;
-    await records("updateContact", { id, name: "Anna Mayer", from: "2015-05-01" });
+    await records("updateContact", {
+      id,
+      name: "Anna Mayer",
+      from: "2015-05-01",
+      isSamePerson: true,
+    });
     await house.charge(APRIL);
     expect([await house.balances(), await house.corrections()]).toEqual([
       ["Anna Mayer 62000"],
@@ -481,12 +521,13 @@ describe("payers entered manually in a unit's fee settings", () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1");
     for (const person of listed) await house.list(unitId, person);
+    const enter = () =>
+      bill("putFeeUnits", { id: house.id, units: [{ unitId, holders }] });
+    // A payer without a relation can be entered only while all plans charge the same side.
+    if (!holders[0].relation) await enter();
     const { id } = await bill("createPlan", { id: house.id, ...HEATING });
-    const { warnings } = await bill("putFeeUnits", {
-      id: house.id,
-      units: [{ unitId, holders }],
-    });
-    expect(warnings?.[0].code).toBe(holders[0].relation ? undefined : "RELATION_ASSUMED");
+    const { code } = await enter().catch((error) => error);
+    expect(code).toBe(holders[0].relation ? undefined : "RELATION_UNCLEAR");
     const previews = [
       await house.preview(MARCH),
       await bill("previewPlan", { id, period: MARCH }),

@@ -110,6 +110,24 @@ export const residencyRows: Record<string, Row> = {
       otherId: (await contact(house)).id,
     }),
   },
+  "residency.listSaleQuestions": { gets: MANAGER, asks: building },
+  "residency.dismissSaleQuestion": {
+    gets: MANAGER,
+    asks: async (house) => {
+      const { id } = await unit(house);
+      const manager = house.as("managerA");
+      for (const from of ["2020-01-01", "2024-01-01"])
+        await manager.post(`/units/${id}/contacts`, {
+          name: from,
+          relation: "owner",
+          from,
+        });
+      const { items } = (
+        await manager.get(`/buildings/${house.buildingId}/sale-questions`)
+      ).body;
+      return { id, questionId: items.find(({ unitId }) => unitId === id).id };
+    },
+  },
   "residency.inviteContact": { gets: MANAGER, asks: idOf(contact) },
   "residency.inviteAll": { gets: MANAGER, asks: building },
   "residency.createCodeSheet": {

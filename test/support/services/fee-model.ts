@@ -57,7 +57,6 @@ export const feeStory = fc.record({
         undoable("sale", {
           day: fc.oneof(day, fc.integer({ min: 5, max: 27 })),
           isTypedOver: fc.boolean(),
-          isSaid: fc.boolean(),
         }),
       ),
       usually(fact("leaving", { day, mistake })),
@@ -202,10 +201,9 @@ async function openScenarioHouse(
       const amount = Math.floor(total * (1 - day / countDaysInMonth(toDay(0))));
       await bill("creditInvoice", { id, amount, reason: "Sold", isMistake: true });
     },
-    async sale({ day, isTypedOver, isSaid }) {
+    async sale({ day, isTypedOver }) {
       const buyer = { name: "Bea", from: toDay(day) };
-      if (isTypedOver)
-        return change("Sam", { ...buyer, ...(isSaid && { isSamePerson: false }) });
+      if (isTypedOver) return change("Sam", { ...buyer, isSamePerson: false });
       await change("Sam", { to: toDay(day - 1) });
       contacts.Bea = (await house.list(flats[0], buyer)).id;
     },

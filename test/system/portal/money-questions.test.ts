@@ -154,12 +154,17 @@ describeInChromium("billing decisions in the portal", () => {
     expect(await dialog.getByText("charged to nobody").count()).toBe(0);
   });
 
-  it("an import warns when it adds an owner and omits the current one", async () => {
+  it("an import asks about an owner whom it omits, and a sale ends that owner's time", async () => {
     const page = await open("/people/import");
     await uploadCsv(page, ["unit,name,relation,from", `B2,Nia New,owner,${month}-16`]);
-    await sees(page, "Nia New becomes a joint owner with Ben Ash");
+    await sees(page, "Nia New (B2)");
     expect(await page.getByLabel("Same person:").count()).toBe(0);
+    await page.getByLabel("Sold: the last day of Ben Ash").check();
     await look(page, "questions-owner-omitted");
+    await button(page, "Import").click();
+    await page.waitForURL("**/people");
+    const { items } = await callApi("GET", `${building}/contacts?q=Ben`);
+    expect(items).toMatchObject([{ name: "Ben Ash", to: `${month}-15` }]);
   });
 
   it("a manager confirms that a changed name in an import is the same person", async () => {

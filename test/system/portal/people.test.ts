@@ -101,6 +101,7 @@ describeInChromium("adding people to a building", () => {
     await waitForInvitation("kaethe@example.com");
     await button(row(office, "Käthe"), "Record a move-out").click();
     await office.getByLabel("Last day").fill("2024-03-31");
+    await office.getByLabel("access ends at once").check();
     await button(office, "Save").click();
     await row(office, "Käthe").getByText("Moved out").waitFor();
     await look(office, "flat");
@@ -145,6 +146,8 @@ describeInChromium("adding people to a building", () => {
 
     await button(office, "Record a move-out").click();
     await office.getByLabel("Last day").fill("2024-06-30");
+    for (const stays of await office.getByLabel("No, stays").all()) await stays.check();
+    await office.getByLabel("access ends at once").check();
     await button(office, "Save").click();
     await button(office, "Correct the last day").waitFor();
     const id = office.url().split("/").at(-1);
@@ -152,6 +155,67 @@ describeInChromium("adding people to a building", () => {
       status: "ended",
       to: "2024-06-30",
     });
+  });
+
+  it("a manager moves a household to another flat, mistypes a last day and corrects it, and dismisses a question about a sale", async () => {
+    const post = async (path, body) =>
+      (await rest.ok(201, rest.as(manager).post(path, body))).body;
+    const [first, second] = [
+      await post(`${building}/units`, { name: "M 1" }),
+      await post(`${building}/units`, { name: "M 2" }),
+    ];
+    const { code } = await post(`/units/${first.id}/codes`, { relation: "owner" });
+    await rest.ok(
+      201,
+      rest.as(await rest.newPerson(admin, "Mia")).post("/residencies", { code }),
+    );
+    await post(`/units/${first.id}/contacts`, { name: "Kim Kid", relation: "family" });
+    await post(`/units/${first.id}/contacts`, { name: "Tom Tenant" });
+    const office = await logIn(manager, `/app/people/${buildingId}/${first.id}`, {
+      viewport: DESK,
+    });
+    const dialog = office.getByRole("dialog");
+    await button(row(office, "Mia"), "Move to another flat").click();
+    await dialog.getByLabel("New flat").selectOption("M 2");
+    await dialog.getByLabel("Day of the move").fill("2024-01-01");
+    await dialog.getByRole("group", { name: "Kim Kid" }).getByLabel("Yes").check();
+    expect(await dialog.getByRole("group").count()).toBe(1);
+    await look(office, "move-to-flat");
+    await button(dialog, "Save").click();
+    await row(office, "Kim Kid").getByText("Moved out").waitFor();
+
+    await office.goto(`${rest.url}/app/people/${buildingId}/${second.id}`);
+    await button(row(office, "Mia"), "Record a move-out").click();
+    await dialog.getByLabel("Last day").fill("2025-01-31");
+    await dialog.getByLabel("No, stays").check();
+    await button(dialog, "Save").click();
+    await dialog.locator("[name=endsNow][aria-invalid]").waitFor();
+    await dialog.getByLabel("access ends at once").check();
+    await look(office, "move-out");
+    await button(dialog, "Save").click();
+    await dialog.waitFor({ state: "detached" });
+    await link(office, "Mia").click();
+    await button(office, "Correct the last day").click();
+    await dialog.getByLabel("Last day", { exact: true }).fill("2125-01-31");
+    await button(dialog, "Save").click();
+    await row(office, "Mia").getByText("Joined").waitFor();
+    expect((await findFlats("M 2"))[0].people).toMatchObject([
+      { name: "Mia", to: "2125-01-31" },
+      { name: "Kim Kid", from: "2024-01-01", to: null },
+    ]);
+
+    for (const [name, from] of [
+      ["Sam", "2020-01-01"],
+      ["Bea", "2025-01-01"],
+    ])
+      await post(`/units/${first.id}/contacts`, { name, from, relation: "owner" });
+    await office.goto(`${rest.url}/app/people`);
+    await office
+      .getByText("Bea became an owner later, but Sam has no last day")
+      .waitFor();
+    await look(office, "sale-questions");
+    await button(office, "Both are owners").click();
+    await office.getByText("may have changed hands").waitFor({ state: "detached" });
   });
 
   it("a user whose request to join a flat is rejected sees the reason", async () => {

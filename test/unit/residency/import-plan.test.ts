@@ -326,10 +326,10 @@ describe("sale of a unit in an imported list", () => {
   });
 
   it.each([listed, joined("verified")])(
-    "warns if the list names a new owner and omits the current one, and keeps the current owner",
+    "asks about an owner whom the list omits while it names a new one",
     (existing) => {
-      const { warnings, people, stays } = plan([bea], existing);
-      expect(warnings).toMatchObject([
+      const { questions, people, stays } = plan([bea], existing);
+      expect(questions).toMatchObject([
         { code: "OWNER_OMITTED", values: { formerName: "Sam", name: "Bea" } },
       ]);
       expect([people.added.length, people.changed, stays]).toEqual([1, [], []]);
@@ -355,12 +355,25 @@ describe("sale of a unit in an imported list", () => {
       buildingWith(contact("1", { ...sam, relation: "tenant" })),
     ],
     [
+      "the other owner has joined and is in the file without an address",
+      [bea, { unit: "1", name: "Sam", relation: "owner" }],
+      joined("verified"),
+    ],
+    [
+      "the new owner left before the omitted one came",
+      [{ ...bea, from: "2010-01-01", to: "2019-12-31" }],
+      buildingWith(contact("1", { ...sam, from: "2020-01-01" })),
+    ],
+    [
       "both are known",
       [bea],
-      buildingWith(contact("1", sam), contact("1", { name: "Bea", email: null })),
+      buildingWith(
+        contact("1", sam),
+        contact("1", { name: "Bea", email: null, relation: "owner" }),
+      ),
     ],
-  ])("does not warn of a sale if %s", (_, rows, existing) => {
-    expect(plan(rows, existing).warnings).toEqual([]);
+  ])("does not ask about a sale if %s", (_, rows, existing) => {
+    expect(plan(rows, existing).questions).toEqual([]);
   });
 
   const sell = (row, existing = listed) =>
@@ -368,30 +381,76 @@ describe("sale of a unit in an imported list", () => {
 
   it.each([
     ["", null, 1],
-    [sam.phone, sam.phone, 2],
+    [sam.phone, null, 2],
+    ["+4930901821", "+4930901821", 1],
   ])(
-    "the buyer gets only the contact details in the buyer's row, with a warning if they equal the seller's: %j",
+    "the buyer gets none of the seller's details, not even from the same file again: %j",
     (cell, phone, count) => {
-      const { people, warnings } = sell({ phone: cell });
-      expect(people.changed).toMatchObject([
-        { name: "Bea", phone, predecessors: [{ name: "Sam", isConfirmed: true }] },
+      const { people, leftOut, replaced } = sell({ phone: cell });
+      expect(people.added).toMatchObject([
+        {
+          name: "Bea",
+          email: null,
+          phone,
+          predecessors: [{ name: "Sam", isConfirmed: true }],
+        },
       ]);
-      expect(warnings).toMatchObject(
-        Array(count).fill({ code: "DETAIL_OF_PREDECESSOR" }),
+      expect(replaced).toEqual([listed.people[0]._id]);
+      expect(leftOut).toMatchObject(Array(count).fill({ code: "DETAIL_OF_PREDECESSOR" }));
+      const again = plan(
+        [{ ...bea, email: sam.email, phone: cell }],
+        buildingWith(...people.added),
       );
+      expect(again).toMatchObject({ questions: [], people: { added: [], changed: [] } });
     },
   );
 
-  it("another import can correct the buyer's name or undo the sale", () => {
-    const sold = buildingWith(...sell({}).people.changed);
-    expect(sell({ name: "Bee" }, sold).people).toMatchObject({
-      added: [],
-      changed: [{ name: "Bee", predecessors: [{ name: "Sam" }] }],
+  it("a repeated row does not give the buyer the seller's address", () => {
+    const row = { ...bea, email: sam.email };
+    const { people } = plan([row, row], listed, true, { isSamePerson: false });
+    expect(people.added).toMatchObject([{ name: "Bea", email: null }]);
+  });
+
+  it.each([bea.email, sam.email])(
+    "the same file keeps an address that a manager has entered since: %s",
+    (email) => {
+      const [{ _id, ...buyer }] = sell({}).people.added;
+      const { people } = sell({}, buildingWith(contact("1", { ...buyer, email })));
+      expect(people).toEqual({ added: [], changed: [], unchanged: 1 });
+    },
+  );
+
+  it("the file from before the sale does not bring the seller back", () => {
+    const sold = buildingWith(...sell({}).people.added);
+    expect(plan([{ unit: "1", ...sam }], sold)).toMatchObject({
+      people: { added: [], changed: [] },
+      leftOut: [{ code: "PERSON_LEFT", values: { name: "Sam", lastDay: "2026-02-15" } }],
     });
-    expect(plan([{ unit: "1", ...sam, phone: "" }], sold).people).toMatchObject({
-      added: [],
-      changed: [{ ...sam, predecessors: [] }],
+  });
+
+  it("a sale sets the seller's last day, and the buyer does not get the phone number that was left in the row", () => {
+    const answers = new Map([[listed.people[0].id, "sold"]]);
+    const rows = [{ ...bea, phone: sam.phone }];
+    const { people, questions } = plan(rows, listed, true, { answers });
+    expect([questions, people.changed]).toMatchObject([[], [{ to: "2026-02-15" }]]);
+    expect(people.added[0].phone).toBeUndefined();
+    const again = plan(rows, buildingWith(...people.added, ...people.changed));
+    expect(again).toMatchObject({ questions: [], people: { added: [], changed: [] } });
+  });
+
+  it.each([
+    ["is missing", { from: "" }, []],
+    ["is that of the buyer's lease", {}, [contact("1", { ...bea, relation: "tenant" })]],
+  ])("a sale stays a question if the buyer's first day %s", (_, row, others) => {
+    const answers = new Map([[listed.people[0].id, "sold"]]);
+    const existing = buildingWith(...listed.people, ...others);
+    const { questions, sellers } = plan([{ ...bea, ...row }], existing, true, {
+      answers,
     });
+    expect(sellers).toEqual([]);
+    expect(questions).toMatchObject([
+      { message: expect.stringContaining("buyer's first day") },
+    ]);
   });
 
   it("a joint owner may have the same phone number as the existing owner", () => {
@@ -403,12 +462,12 @@ describe("sale of a unit in an imported list", () => {
   it.each([
     ["the tenant buys", { name: "Bea", relation: "tenant" }],
     ["the buyer is typed over one of two sellers", { name: "Sue", relation: "owner" }],
-  ])("warns that the current owner is missing from the list if %s", (_, otherPerson) => {
+  ])("asks about the omitted owner if %s", (_, otherPerson) => {
     const existing = buildingWith(
       contact("1", sam),
       contact("1", { email: bea.email, ...otherPerson }),
     );
-    expect(plan([bea], existing).warnings.at(-1)).toMatchObject({
+    expect(plan([bea], existing).questions.at(-1)).toMatchObject({
       code: "OWNER_OMITTED",
       values: { formerName: "Sam" },
     });
@@ -419,7 +478,7 @@ describe("sale of a unit in an imported list", () => {
     const sold = plan([{ ...row, phone: "+4930901821" }], listed, true, {
       isSamePerson: false,
     });
-    expect(sold.people.changed[0].phone).toBe("+4930901821");
+    expect(sold.people.added[0].phone).toBe("+4930901821");
     expect(
       plan([row], listed, true, { isSamePerson: true }).people.changed,
     ).toMatchObject([{ ...sam, name: "Bea" }]);

@@ -4,19 +4,28 @@ import type { FieldError } from "#backbone/basics";
 import type { ParamsOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { nameKey } from "#shared/text/name-key";
 import { checkPlausibleTerm } from "../../basics/plausible-days.ts";
 import { PayerUnknownError } from "../../invoices/errors.ts";
-import { checkManages, invoices } from "../../invoices/repository.ts";
+import { checkManages } from "../../invoices/repository.ts";
 import { findUnrelatedUser } from "../../invoices/unrelated-users.ts";
+import { accounts } from "../../payers/repository.ts";
 import { scheduleFeeCheck } from "../check-runs.ts";
 import {
   type EnteredHolder,
   findOverwrittenHolder,
   listEnteredHolders,
+  listSharedDetails,
   toEnteredHolders,
   viewEnteredHolder,
 } from "../entered-holders.ts";
-import { HoldersOverlapError, HolderUnknownError, UnitUnknownError } from "../errors.ts";
+import {
+  HoldersOverlapError,
+  HolderUnclearError,
+  HolderUnknownError,
+  RelationUnclearError,
+  UnitUnknownError,
+} from "../errors.ts";
 import { findOverlapDay } from "../holders.ts";
 import { listNames } from "../identity.ts";
 import { type FeeUnitDoc, feeUnits, plans } from "../repository.ts";
@@ -52,42 +61,55 @@ async function checkPayers(
   if (rejectedPayer) throw new PayerUnknownError(rejectedPayer.path);
 }
 
-const ASSUMED_SALE_WARNING = {
-  code: "PERSON_REPLACED",
-  message:
-    "is read as a sale or a move, so this payer gets a new account. Say which it is with isSamePerson. To undo the change, first send the earlier name",
-};
-
 /**
- * Returns the submitted payers that are assumed to have bought a unit, because the request overwrites the previous
- * payer's entry with another name and a later first day. If the previous name was never invoiced for earlier days, the
- * change counts as a corrected name instead. Entries that set `isSamePerson` need no such guess, and are skipped.
+ * Checks that a payer who gets another name and a later first day says whether that is a sale or a correction. It makes
+ * no difference if the earlier name has no payer account, and passes on neither its e-mail address nor its user.
+ * @throws HolderUnclearError, HolderUnknownError
  */
-async function findBuyers(
+async function checkSuccessors(
   db: Db,
-  units: ParamsOf<"billing.putFeeUnits">["units"],
-  storedHolders: ReadonlyMap<string, EnteredHolder[] | undefined>,
-): Promise<Set<object>> {
-  const buyers = new Set<object>();
-  for (const { unitId, holders } of units)
-    for (const input of holders ?? []) {
-      const previousHolder = findOverwrittenHolder(input, storedHolders.get(unitId));
-      const earlierFeeFilter = {
-        unitId,
-        number: { $ne: null },
-        "period.from": { $lt: input.from },
-      };
-      if (
-        previousHolder &&
-        input.isSamePerson === undefined &&
-        (await invoices(db).findOne({
-          ...earlierFeeFilter,
-          "buyer.name": { $in: listNames(previousHolder) },
-        }))
-      )
-        buyers.add(input);
-    }
-  return buyers;
+  { unitId, holders }: ParamsOf<"billing.putFeeUnits">["units"][number],
+  unitIndex: number,
+  storedHolders: readonly EnteredHolder[] = [],
+): Promise<void> {
+  for (const [index, input] of (holders ?? []).entries()) {
+    const { id, isSamePerson } = input;
+    const path = `/units/${unitIndex}/holders/${index}`;
+    if (isSamePerson && !storedHolders.some(({ recordId }) => id && recordId === id))
+      throw new HolderUnknownError(path);
+    const previous = findOverwrittenHolder(input, storedHolders);
+    // If the request still lists the earlier name, the new one is somebody else.
+    const isStillListed = holders?.some(({ name }) => name && name === previous?.name);
+    if (!previous || isSamePerson !== undefined || isStillListed) continue;
+    const $or = [
+      { recordIds: id ?? "" },
+      { names: { $in: listNames(previous).map(nameKey) } },
+    ];
+    if (
+      listSharedDetails(input, previous).length > 0 ||
+      (await accounts(db).findOne({ unitIds: unitId, $or }))
+    )
+      throw new HolderUnclearError(path);
+  }
+}
+
+function checkRelations(
+  holders: readonly EnteredHolder[] | null | undefined,
+  chargedRelations: ReadonlySet<string>,
+  toPath: (holderIndex: number) => string,
+): void {
+  const index = holders?.findIndex(({ relation }) => !relation) ?? -1;
+  if (index >= 0 && chargedRelations.size > 1)
+    throw new RelationUnclearError(toPath(index));
+}
+
+function checkNoOverlap(holders: readonly EnteredHolder[], unitIndex: number): void {
+  const [overlapDay] = RELATIONS.flatMap(
+    (payer) =>
+      findOverlapDay(holders.filter((holder) => (holder.relation ?? payer) === payer)) ??
+      [],
+  );
+  if (overlapDay) throw new HoldersOverlapError(unitIndex, overlapDay);
 }
 
 export const putFeeUnits = implement(
@@ -104,7 +126,8 @@ export const putFeeUnits = implement(
     const storedHolders = new Map(
       storedUnits.map((unit) => [unit._id, listEnteredHolders(unit)]),
     );
-    const buyers = await findBuyers(store.db, units, storedHolders);
+    for (const [index, unit] of units.entries())
+      await checkSuccessors(store.db, unit, index, storedHolders.get(unit.unitId));
     const chargedRelations = new Set(
       await plans(store.db).distinct("payer", { buildingId }),
     );
@@ -114,18 +137,9 @@ export const putFeeUnits = implement(
       if (!unitIds.has(unitId)) throw new UnitUnknownError(index);
       const toPath = (holderIndex: number): string =>
         `/units/${index}/holders/${holderIndex}`;
-      const inputs = holders?.map((input, holderIndex) => {
-        const { id, ...buyer } = input;
-        const isStored =
-          id && storedHolders.get(unitId)?.some(({ recordId }) => recordId === id);
-        if (input.isSamePerson && !isStored)
-          throw new HolderUnknownError(toPath(holderIndex));
-        if (buyers.has(input))
-          warnings.push({ path: `${toPath(holderIndex)}/name`, ...ASSUMED_SALE_WARNING });
-        return buyers.has(input) || input.isSamePerson === false ? buyer : input;
-      });
       const enteredHolders =
-        inputs && toEnteredHolders(inputs, storedHolders.get(unitId));
+        holders && toEnteredHolders(holders, storedHolders.get(unitId));
+      checkRelations(enteredHolders, chargedRelations, toPath);
       for (const [holderIndex, holder] of (enteredHolders ?? []).entries()) {
         checkPlausibleTerm(toPath(holderIndex), holder, now);
         const warning = findRelationWarning(holder, {
@@ -135,14 +149,7 @@ export const putFeeUnits = implement(
         if (warning)
           warnings.push({ path: `${toPath(holderIndex)}/relation`, ...warning });
       }
-      const [overlapDay] = RELATIONS.flatMap(
-        (payer) =>
-          findOverlapDay(
-            enteredHolders?.filter((holder) => (holder.relation ?? payer) === payer) ??
-              [],
-          ) ?? [],
-      );
-      if (overlapDay) throw new HoldersOverlapError(index, overlapDay);
+      checkNoOverlap(enteredHolders ?? [], index);
       return {
         unitId,
         ...fields,

@@ -1,55 +1,106 @@
+import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
-import type { Finding } from "#shared/tables/findings";
 import { loadPlaceNames } from "../../buildings/place-names.ts";
-import { ContactEmptyError, SuccessorUnclearError } from "../../errors.ts";
+import {
+  ContactEmptyError,
+  SaleConfirmedError,
+  SamePersonUnclearError,
+  SuccessorUnclearError,
+} from "../../errors.ts";
 import { publishContactListUpdated } from "../../events.ts";
-import { contacts, findManagedContact } from "../../repository.ts";
+import { contacts, findManagedContact, residencies } from "../../repository.ts";
 import { checkDayOrder } from "../../residencies/stay.ts";
+import { JOINED_STATUS_FILTER } from "../../residencies/view-person.ts";
+import { dismissQuestion } from "../../sales/questions.ts";
 import {
   type ContactDoc,
   type ContactFields,
   contactKey,
+  getRecordId,
+  type Predecessor,
   rethrowDuplicateContact,
   toStay,
   viewContact,
 } from "../contacts.ts";
 import {
   applyContactChanges,
-  buildSaleWarning,
-  chooseContactDetails,
+  confirmPredecessor,
+  findReplacedPerson,
+  listInheritedDetails,
   mayBeNewPerson,
 } from "../correct-contact.ts";
 import { buildOfferJob } from "../offers.ts";
 
+/** Returns whether somebody lives in the unit as this contact, also if they have joined with a code. */
+const hasJoined = async (tx: Tx<"residency">, contact: ContactDoc): Promise<boolean> =>
+  contact.userId !== null ||
+  (await residencies(tx).countDocuments({
+    unitId: contact.unitId,
+    status: JOINED_STATUS_FILTER,
+    contactId: getRecordId(contact) ?? "",
+  })) > 0;
+
 /**
- * Checks whether the changes replace the contact's person with another, as happens when a unit is sold. For a contact
- * without a user account, another name with a later first day is treated as such a sale.
- * @returns a warning if the changes are treated as a sale although the request has not confirmed that
- * @throws SuccessorUnclearError if `isSamePerson` is false, but the changes don't have the form of a sale
+ * Applies the changes of a request that says whether the contact's last change of person was a sale.
+ * @throws SaleConfirmedError
  */
-function checkChangeOfPerson(
-  oldContact: ContactDoc,
+function answerAgain(
+  contact: ContactDoc,
+  predecessor: Predecessor,
+  changes: Partial<ContactFields>,
+  isSamePerson: boolean,
+): ContactDoc {
+  if (predecessor.isConfirmed && isSamePerson) throw new SaleConfirmedError();
+  const confirmed = predecessor.isConfirmed
+    ? contact
+    : confirmPredecessor(contact, predecessor, isSamePerson);
+  // A sale that is sent again must not bring back the seller's e-mail address or phone number.
+  const updatedContact = { ...confirmed, ...changes };
+  for (const field of listInheritedDetails(updatedContact))
+    updatedContact[field] = confirmed[field] ?? null;
+  return updatedContact;
+}
+
+/**
+ * Returns the contact with the changes applied. `isSamePerson` refers to the new name and first day. If the request
+ * changes neither, it refers to the contact's last change of person.
+ * @throws SamePersonUnclearError if the changes may be a sale or a correction, and the request doesn't say which
+ * @throws SuccessorUnclearError, SaleConfirmedError if `isSamePerson` can't apply
+ */
+async function reviseContact(
+  tx: Tx<"residency">,
+  contact: ContactDoc,
   changes: Partial<ContactFields>,
   isSamePerson: boolean | undefined,
-): Finding | undefined {
-  const name = changes.name ?? "";
-  if (mayBeNewPerson(oldContact, changes))
-    return isSamePerson === undefined
-      ? buildSaleWarning(oldContact.name ?? "", name)
-      : undefined;
-  const predecessor = oldContact.predecessors?.at(-1);
-  // The contact already has this name and first day, because an earlier request replaced the seller with the buyer.
-  // Resending it with `isSamePerson: true` does not undo the replacement, so the caller gets the warning again.
+): Promise<ContactDoc> {
+  const { name = contact.name, from = contact.from } = changes;
+  const predecessor = findReplacedPerson(contact);
   if (
     predecessor &&
-    name === oldContact.name &&
-    changes.from === predecessor.replacedFrom
+    name === contact.name &&
+    from === contact.from &&
+    isSamePerson !== undefined
   )
-    return isSamePerson ? buildSaleWarning(predecessor.name, name) : undefined;
-  if (isSamePerson === false) throw new SuccessorUnclearError();
-  return undefined;
+    return answerAgain(contact, predecessor, changes, isSamePerson);
+  const mayBeSale = mayBeNewPerson(contact, changes);
+  if (mayBeSale && isSamePerson === undefined) throw new SamePersonUnclearError();
+  if (isSamePerson === false && (!mayBeSale || (await hasJoined(tx, contact))))
+    throw new SuccessorUnclearError();
+  const updatedContact = applyContactChanges(contact, changes, {
+    now: tx.now,
+    newId,
+    isSamePerson,
+  });
+  // A manager who enters the previous person's address or number by hand knows that the two share it.
+  if (
+    listInheritedDetails(updatedContact).some(
+      (field) => updatedContact[field] !== contact[field],
+    )
+  )
+    await dismissQuestion(tx, "shared_details", updatedContact);
+  return updatedContact;
 }
 
 export const updateContact = implement(
@@ -69,16 +120,12 @@ export const updateContact = implement(
     return store.inTransaction(async (tx) => {
       const collection = contacts(tx);
       const oldContact = await findManagedContact(collection, id, actor);
-      const fields = {
-        ...chooseContactDetails(oldContact, changes, isSamePerson),
-        ...changes,
-      };
-      const updatedContact = applyContactChanges(oldContact, fields, {
-        now: tx.now,
-        newId,
-        isSamePerson,
-      });
-      const warning = checkChangeOfPerson(oldContact, changes, isSamePerson);
+      const updatedContact = await reviseContact(tx, oldContact, changes, isSamePerson);
+      if (oldContact.to && updatedContact.to !== oldContact.to)
+        updatedContact.formerLastDays = [
+          ...(oldContact.formerLastDays ?? []),
+          oldContact.to,
+        ];
       if (updatedContact.email === null && !updatedContact.name)
         throw new ContactEmptyError();
       // The `_id` is derived from the e-mail address or name. It is recomputed only if that key changes, because a
@@ -99,13 +146,10 @@ export const updateContact = implement(
       publishContactListUpdated(tx, buildingId, actor.userId, { changed: 1 });
       if (hasNewAddress && updatedContact.email !== null)
         await tx.schedule(buildOfferJob(buildingId, tx.now));
-      return {
-        ...viewContact(
-          updatedContact,
-          (await loadPlaceNames(tx, [updatedContact]))(updatedContact),
-        ),
-        ...(warning && { warnings: [{ path: "/name", ...warning }] }),
-      };
+      return viewContact(
+        updatedContact,
+        (await loadPlaceNames(tx, [updatedContact]))(updatedContact),
+      );
     });
   },
 );

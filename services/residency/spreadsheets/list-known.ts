@@ -1,0 +1,104 @@
+/** Looks up the people whom a building has or has had, to compare the rows of an import with them. */
+import { contactKey } from "../contacts/contact-key.ts";
+import type { ContactDoc } from "../contacts/contacts.ts";
+import type { Relation } from "../model.ts";
+import type { Stay } from "../residencies/stay.ts";
+import { shiftDay } from "../units/days.ts";
+import { mergePeople, type Occupant } from "./export-rows.ts";
+import type { BuildingState } from "./list-plan.ts";
+import type { RowPerson } from "./list-rows.ts";
+
+export interface KnownPerson extends Stay {
+  /** The id by which an answer names the person: that of their residency, or else of their contact. */
+  id: string;
+  unitId: string;
+  name: string | null;
+  email: string | null;
+  phone: string | null;
+  relation: Relation;
+  contact?: ContactDoc;
+  /** The id of the person's residency, unless it has ended. */
+  residencyId?: string;
+}
+
+export const toKnownPerson = (
+  id: string,
+  fields: Occupant["row"] & { unitId: string },
+): KnownPerson => ({
+  id,
+  unitId: fields.unitId,
+  name: fields.name ?? null,
+  email: fields.email ?? null,
+  phone: fields.phone ?? null,
+  relation: fields.relation ?? "tenant",
+  from: fields.from ?? null,
+  to: fields.to ?? null,
+});
+
+/** Returns everybody who has a contact, a residency that has not ended, or both. */
+export function listKnownPeople({ units, people, joined }: BuildingState): KnownPerson[] {
+  const contactsByUnit = Map.groupBy(people, ({ unitId }) => unitId);
+  const residentsByUnit = Map.groupBy(joined, ({ unitId }) => unitId);
+  const accounts = new Map(
+    joined.flatMap(({ userId, account }) => (account ? [[userId, account]] : [])),
+  );
+  return units.flatMap(({ _id: unitId }) =>
+    mergePeople(
+      contactsByUnit.get(unitId) ?? [],
+      residentsByUnit.get(unitId) ?? [],
+      accounts,
+    ).map(({ entry, residency, row }) => ({
+      ...toKnownPerson(residency?._id ?? entry?.id ?? "", {
+        unitId,
+        ...row,
+        email: entry?.email ?? row.email,
+      }),
+      ...(entry && { contact: entry }),
+      ...(residency && { residencyId: residency._id }),
+    })),
+  );
+}
+
+/** Returns the people whom a contact has stood for before its current person. */
+export const listPredecessors = ({
+  id = "",
+  unitId,
+  predecessors = [],
+}: ContactDoc): KnownPerson[] =>
+  predecessors.map(({ recordId = id, contactDetails, replacedFrom, to, ...fields }) =>
+    toKnownPerson(recordId, {
+      unitId,
+      ...fields,
+      ...contactDetails,
+      to: to && to < replacedFrom ? to : shiftDay(replacedFrom, -1),
+    }),
+  );
+
+type Field = "name" | "email" | "phone" | "stay";
+
+function buildKey(unitId: string, field: Field, person: RowPerson): string | undefined {
+  const { name, relation, from } = person;
+  if (field === "stay") return `${unitId}/${relation ?? "tenant"}/${from ?? ""}`;
+  if (field === "name")
+    return name ? contactKey({ unitId, email: null, name }) : undefined;
+  return person[field] ? `${unitId}/${person[field]}` : undefined;
+}
+
+/**
+ * Returns a function that finds the person in a unit who has a row's name, e-mail address or phone number. Somebody
+ * with neither a name nor an address is found by their `stay`: the relation and the first day. Of several people, it
+ * finds the one who leaves last.
+ */
+export function indexPeople(people: readonly KnownPerson[]) {
+  const byKey = new Map<string | undefined, KnownPerson>();
+  for (const person of people.toSorted((a, b) =>
+    (a.to ?? "9").localeCompare(b.to ?? "9"),
+  )) {
+    const fields: Field[] =
+      person.name || person.email ? ["name", "email", "phone"] : ["stay"];
+    for (const field of fields) byKey.set(buildKey(person.unitId, field, person), person);
+  }
+  byKey.delete(undefined);
+  return (unitId: string, field: Field, person: RowPerson): KnownPerson | undefined =>
+    byKey.get(buildKey(unitId, field, person));
+}

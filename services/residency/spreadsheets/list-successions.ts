@@ -1,0 +1,171 @@
+/**
+ * Compares each row of an import with the people who were in its unit before. An old row must not bring back somebody
+ * who has left, and a successor must not get the previous person's e-mail address or phone number.
+ */
+import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
+import { nameKey } from "#shared/text/name-key";
+import { mayBeNewPerson } from "../contacts/correct-contact.ts";
+import { indexPeople, type KnownPerson, listPredecessors } from "./list-known.ts";
+import type { BuildingState, ListPlan, PlanOptions } from "./list-plan.ts";
+import { formatCellPath, type ImportRow, type RowPerson } from "./list-rows.ts";
+
+type Notes = Pick<ListPlan, "questions" | "leftOut">;
+
+export interface CheckedRow {
+  /** The row's person as they are to be imported. */
+  person: RowPerson;
+  /** The known person whom the row names, or else whose e-mail address it has. */
+  match: KnownPerson | undefined;
+  /** True if the row overwrites the contact that has its e-mail address with somebody else. */
+  replacesContact?: boolean;
+}
+
+const INHERITED_DETAIL = createFinding(
+  "DETAIL_OF_PREDECESSOR",
+  "was the previous person's, so it is not imported. If both share it, enter it on the contact",
+);
+
+const hasOtherName = ({ name }: KnownPerson, person: RowPerson): boolean =>
+  !!name && !!person.name && nameKey(name) !== nameKey(person.name);
+
+/** Returns whether the row's first day is after the earlier stay. A cancelled stay can begin after its last day. */
+const beginsAfter = ({ from }: RowPerson, earlier: KnownPerson): boolean =>
+  !!from && from > (earlier.to ?? "") && from > (earlier.from ?? "");
+
+export class SuccessionChecker {
+  readonly #options: PlanOptions;
+  readonly #notes: Notes;
+  readonly #findPresent: ReturnType<typeof indexPeople>;
+  readonly #findFormer: ReturnType<typeof indexPeople>;
+  /** Also finds the people who have a last day ahead, or get one from this import. */
+  readonly #findLeaver: ReturnType<typeof indexPeople>;
+
+  constructor(
+    knownPeople: readonly KnownPerson[],
+    building: BuildingState,
+    options: PlanOptions,
+    notes: Notes,
+  ) {
+    this.#options = options;
+    this.#notes = notes;
+    const hasLeft = ({ to, residencyId }: KnownPerson): boolean =>
+      !residencyId && to !== null && to < options.today;
+    const gonePeople = [...building.former, ...building.people.flatMap(listPredecessors)];
+    this.#findPresent = indexPeople(knownPeople.filter((known) => !hasLeft(known)));
+    this.#findFormer = indexPeople([...gonePeople, ...knownPeople.filter(hasLeft)]);
+    this.#findLeaver = indexPeople([
+      ...gonePeople,
+      ...knownPeople.filter(({ id, to }) => to || options.answers.get(id) === "sold"),
+    ]);
+  }
+
+  /** Returns undefined if the row is left out. */
+  check(row: ImportRow, unitId: string, person: RowPerson): CheckedRow | undefined {
+    const { current, former } = this.#match(unitId, person);
+    const match = current ?? former;
+    if (!former || beginsAfter(person, former))
+      return this.#checkSuccessor(row, unitId, { person, match });
+    // A row may correct the contact of somebody who has left, as long as its own last day has passed.
+    if (former.contact && person.to && person.to < this.#options.today)
+      return { person, match };
+    const name = former.name ?? person.name ?? person.email ?? "";
+    const values = { name, lastDay: former.to ?? "" };
+    const isNowOwner = person.relation === "owner" && former.relation !== "owner";
+    if (!current && isNowOwner && this.#mayHaveBought(row, former.id, values))
+      return { person: { to: null, ...person }, match };
+    const message = `is left out, because ${name} moved out on ${former.to}. For a return, give the row a later first day, or add the person by hand`;
+    this.#notes.leftOut.push(
+      toLeftOut(row.place, createFinding("PERSON_LEFT", message, values)),
+    );
+    return undefined;
+  }
+
+  /** Finds the row's person among the unit's people. Somebody who has returned is both current and former. */
+  #match(
+    unitId: string,
+    person: RowPerson,
+  ): Partial<Record<"current" | "former", KnownPerson | undefined>> {
+    const namesake = this.#findPresent(unitId, "name", person);
+    const addressee = this.#findPresent(unitId, "email", person);
+    const former = this.#findFormer(unitId, "name", person);
+    // Residents choose their display names themselves, so only the name of a contact counts.
+    const current = namesake?.contact ? namesake : addressee;
+    if (!current)
+      return {
+        former:
+          former ??
+          this.#findFormer(unitId, "email", person) ??
+          this.#findFormer(unitId, "stay", person),
+      };
+    if (former && current.contact && hasOtherName(current, person)) return { former };
+    return former && person.from && beginsAfter(current, former)
+      ? { current, former }
+      : { current };
+  }
+
+  #mayHaveBought(
+    row: ImportRow,
+    personId: string,
+    values: { name: string; lastDay: string },
+  ): boolean {
+    const answer = this.#options.answers.get(personId);
+    const message = `lists ${values.name} as an owner, who moved out on ${values.lastDay}. Answer ${personId}:bought or ${personId}:left`;
+    if (answer !== "bought" && answer !== "left")
+      this.#ask(row, createFinding("TENANT_NOW_OWNER", message, { ...values, personId }));
+    return answer !== "left";
+  }
+
+  /**
+   * Drops the e-mail address and the phone number that belonged to the previous person. If the row may just as well
+   * correct that person's name, it asks which is meant.
+   */
+  #checkSuccessor(row: ImportRow, unitId: string, checked: CheckedRow): CheckedRow {
+    const { isSamePerson } = this.#options;
+    const { match } = checked;
+    const person = { ...checked.person };
+    const addressee = this.#findPresent(unitId, "email", person);
+    const replaced = [addressee?.to === null ? addressee : match].find(
+      (known) => known && mayBeNewPerson(known, person),
+    );
+    if (replaced && isSamePerson) return checked;
+    if (replaced && isSamePerson === undefined)
+      this.#ask(
+        row,
+        createFinding(
+          "PERSON_REPLACED",
+          `replaces ${replaced.name}. Send isSamePerson: true for a correction, or false for a sale or a move`,
+          { formerName: replaced.name ?? "", name: person.name ?? "" },
+        ),
+      );
+    // A seller who has joined keeps their contact. Any other seller's contact is found by the address, and loses it
+    // when it is overwritten.
+    const replacesContact = !!replaced?.contact && !replaced.residencyId;
+    for (const field of this.#listInherited(unitId, checked, replaced)) {
+      this.#notes.leftOut.push(toLeftOut(formatCellPath(row, field), INHERITED_DETAIL));
+      if (field === "phone" || !replacesContact) delete person[field];
+    }
+    return { person, match, replacesContact };
+  }
+
+  #listInherited(
+    unitId: string,
+    { person, match }: CheckedRow,
+    replaced: KnownPerson | undefined,
+  ): ("email" | "phone")[] {
+    return (["email", "phone"] as const).filter((field) => {
+      if (!person[field]) return false;
+      if (person[field] === replaced?.[field]) return true;
+      const leaver = this.#findLeaver(unitId, field, person);
+      if (!leaver || !hasOtherName(leaver, person) || person[field] === match?.[field])
+        return false;
+      // People who moved in together may share a phone number.
+      return (
+        field === "email" || (person.from ?? match?.from ?? "") > (leaver.from ?? "")
+      );
+    });
+  }
+
+  #ask(row: ImportRow, question: Finding): void {
+    this.#notes.questions.push({ path: formatCellPath(row, "name"), ...question });
+  }
+}

@@ -1,0 +1,336 @@
+/** Tests that a sale or a move-out ends a person's fees and access, and that no import undoes it. */
+import { describe, expect, it } from "@jest/globals";
+import { newUser } from "../../support/services/actors.ts";
+import { setUpBillingWithResidency } from "../../support/services/fee-houses.ts";
+
+const { billing, residency, records, openHouse, join } =
+  await setUpBillingWithResidency();
+const nextYear = Number(billing.day().slice(0, 4)) + 1;
+const SAM = {
+  unit: "1",
+  name: "Sam",
+  email: "sam@example.com",
+  relation: "owner",
+  from: "2020-01-01",
+};
+const BEA = { ...SAM, name: "Bea", email: "bea@example.com", from: "2025-04-01" };
+const TOM = { ...SAM, name: "Tom", email: "tom@example.com", relation: "tenant" };
+
+/** Opens a building with one imported person, who has also joined if `hasJoined` is set. */
+async function openWith(row, hasJoined = false) {
+  const house = await openHouse({ payer: row.relation });
+  const { id } = house;
+  const send = (rows, options = {}) => records("importHouse", { id, rows, ...options });
+  const flat = async () => (await records("listHouseholds", { id })).items[0];
+  await send([row]);
+  const { unitId, people } = await flat();
+  const user = newUser();
+  const { userId } = user;
+  billing.users.set(userId, { displayName: row.name, email: row.email });
+  async function claim() {
+    const result = await residency.as(user)("residency.claim", { unitId });
+    // The next call as the manager delivers the claim's events to billing.
+    await flat();
+    return result;
+  }
+  return {
+    ...house,
+    send,
+    claim,
+    unitId,
+    userId,
+    contactId: people[0].contactId,
+    residencyId: hasJoined ? (await claim()).id : undefined,
+    people: async () => (await flat()).people,
+    payers: async (period) =>
+      (await house.preview(period)).charges.map(({ name }) => name),
+    questions: async () => (await records("listSaleQuestions", { id })).items,
+  };
+}
+
+const moveOut = ({ residencyId, contactId }, day = "2025-03-31") =>
+  residencyId
+    ? records("endResidency", { id: residencyId, on: day })
+    : records("updateContact", { id: contactId, to: day });
+
+describe.each([
+  ["is only listed", false],
+  ["has joined", true],
+])("a person who %s", (_, hasJoined) => {
+  it("is asked about when an import omits them as an owner, and a sale ends their fees", async () => {
+    const house = await openWith(SAM, hasJoined);
+    const personId = house.residencyId ?? house.contactId;
+    const sale = { lastDay: "2025-03-31", losesAccess: hasJoined };
+    await expect(house.send([BEA], { partial: true })).rejects.toMatchObject({
+      code: "IMPORT_UNCLEAR",
+      data: { errors: [{ code: "OWNER_OMITTED", values: { personId, ...sale } }] },
+    });
+    const answers = `${personId}:sold`;
+    expect(await house.send([BEA], { answers, dryRun: true })).toMatchObject({
+      sellers: [{ name: "Sam", ...sale }],
+      addedPeople: [{ unitName: "1", name: "Bea" }],
+    });
+    expect(await house.people()).toMatchObject([{ name: "Sam", to: null }]);
+    await house.send([BEA], { answers });
+    expect([await house.payers("2025-03"), await house.payers("2025-04")]).toEqual([
+      ["Sam"],
+      ["Bea"],
+    ]);
+    expect(await house.questions()).toEqual([]);
+    expect((await house.send([SAM])).leftOut).toMatchObject([{ code: "PERSON_LEFT" }]);
+    expect((await house.claim()).status).toBe("pending");
+  });
+
+  it("stays the payer, and is not asked about again, if the new owner is a joint owner", async () => {
+    const house = await openWith(SAM, hasJoined);
+    await house.send([BEA], { answers: `${house.residencyId ?? house.contactId}:joint` });
+    await house.send([BEA]);
+    expect([await house.payers("2025-05"), await house.questions()]).toEqual([
+      ["Sam"],
+      [],
+    ]);
+  });
+
+  it("does not pass their address on to a buyer who is typed over them", async () => {
+    const house = await openWith(SAM, hasJoined);
+    const rows = [{ ...BEA, email: SAM.email }];
+    await expect(house.send(rows)).rejects.toMatchObject({ code: "IMPORT_UNCLEAR" });
+    const answers = `${house.residencyId ?? house.contactId}:sold`;
+    await house.send(rows, { isSamePerson: false, answers });
+    await house.send(rows);
+    expect(await house.people()).toMatchObject([{ name: "Bea", email: null }]);
+    expect([await house.payers("2025-03"), await house.payers("2025-04")]).toEqual([
+      ["Sam"],
+      ["Bea"],
+    ]);
+    expect((await house.claim()).status).toBe("pending");
+  });
+
+  it("is left out of the unchanged file after moving out, while the next tenant is added", async () => {
+    const house = await openWith(TOM, hasJoined);
+    await moveOut(house);
+    const nina = { ...TOM, name: "Nina", email: "nina@example.com" };
+    expect(await house.send([{ ...TOM, to: `${nextYear}-12-31` }, nina])).toMatchObject({
+      addedPeople: [{ name: "Nina" }],
+      leftOut: [{ code: "PERSON_LEFT", values: { name: "Tom", lastDay: "2025-03-31" } }],
+    });
+    expect((await house.claim()).status).toBe("pending");
+  });
+
+  it("returns with a first day after their last day, and keeps the earlier stay", async () => {
+    const house = await openWith(TOM, hasJoined);
+    await house.charge("2025-03");
+    await moveOut(house);
+    billing.clock.advance(1_000);
+    const back = { ...TOM, from: "2025-06-01" };
+    expect((await house.send([back])).addedPeople).toMatchObject([{ name: "Tom" }]);
+    expect((await house.send([TOM, back])).people).toEqual({
+      added: 0,
+      changed: 0,
+      unchanged: 1,
+    });
+    expect((await house.claim()).status).toBe("verified");
+    await house.charge("2025-06");
+    expect([
+      await house.payers("2025-04"),
+      await house.corrections(),
+      await house.balances(),
+    ]).toEqual([[], [], ["Tom 62000"]]);
+  });
+
+  it.each([
+    ["bought", "verified"],
+    ["left", "pending"],
+  ])(
+    "is asked about as a former tenant who is listed as the owner: %s",
+    async (answer, status) => {
+      const house = await openWith(TOM, hasJoined);
+      await moveOut(house);
+      billing.clock.advance(1_000);
+      const rows = [{ ...TOM, relation: "owner" }];
+      const personId = house.residencyId ?? house.contactId;
+      await expect(house.send(rows)).rejects.toMatchObject({
+        data: { errors: [{ code: "TENANT_NOW_OWNER", values: { personId } }] },
+      });
+      await house.send(rows, { answers: `${personId}:${answer}` });
+      expect((await house.claim()).status).toBe(status);
+    },
+  );
+});
+
+describe("importing the same file again", () => {
+  it("does not add a former tenant who has deleted their account", async () => {
+    const house = await openWith(TOM, true);
+    await moveOut(house);
+    billing.users.delete(house.userId);
+    expect((await house.send([TOM])).leftOut).toMatchObject([{ code: "PERSON_LEFT" }]);
+  });
+
+  it("does not add a tenant whose stay was cancelled before it began", async () => {
+    const row = { ...TOM, from: `${nextYear}-06-01` };
+    const house = await openWith(row, true);
+    await records("endResidency", { id: house.residencyId });
+    expect((await house.send([row])).leftOut).toMatchObject([{ code: "PERSON_LEFT" }]);
+  });
+
+  it("keeps a last day that a manager has brought forward, but takes a new one", async () => {
+    const row = { ...TOM, to: `${nextYear + 1}-12-31` };
+    const house = await openWith(row);
+    await moveOut(house, `${nextYear}-06-30`);
+    expect((await house.send([row])).leftOut).toMatchObject([
+      { code: "LAST_DAY_CHANGED" },
+    ]);
+    expect(await house.people()).toMatchObject([{ to: `${nextYear}-06-30` }]);
+    await house.send([{ ...row, to: `${nextYear}-09-30` }]);
+    expect(await house.people()).toMatchObject([{ to: `${nextYear}-09-30` }]);
+  });
+
+  it("recognises a person whom a manager has added again by hand", async () => {
+    const house = await openWith(TOM, true);
+    await moveOut(house);
+    await house.list(house.unitId, { name: "Tom", email: TOM.email });
+    expect(await house.send([TOM])).toMatchObject({ leftOut: [], people: { added: 0 } });
+  });
+
+  it.each(["this release", "an earlier release"])(
+    "refills a building that %s has retired",
+    async (release) => {
+      const { id, send } = await openWith(TOM, true);
+      const { affected } = await records("previewBuildingRetirement", { id });
+      await records("retireBuilding", { id, affected });
+      await records("restoreBuilding", { id });
+      if (release !== "this release")
+        await residency.db
+          .collection("residencies")
+          .updateMany({ buildingId: id }, { $unset: { isVacated: "" } });
+      expect(await send([TOM])).toMatchObject({ leftOut: [], people: { added: 1 } });
+    },
+  );
+});
+
+describe("a sale on the contact list", () => {
+  it("drops the seller's address even if the request repeats it, until a manager enters it for an heir", async () => {
+    const house = await openWith(SAM);
+    const details = { id: house.contactId, email: SAM.email };
+    const sale = { ...details, name: "Bea", from: BEA.from, isSamePerson: false };
+    for (const request of [sale, sale])
+      expect((await records("updateContact", request)).email).toBeNull();
+    expect((await records("updateContact", details)).email).toBe(SAM.email);
+    expect(await house.questions()).toEqual([]);
+  });
+});
+
+describe("stored records that may hide a sale", () => {
+  /** Overwrites Sam with Bea as release 1.9.0 did, which kept Sam's address. */
+  async function openOverwritten(predecessor = {}) {
+    const house = await openWith(SAM);
+    await house.charge("2025-03");
+    const replacedAt = new Date(billing.clock().getTime() + 1_000);
+    const { name, relation, from } = SAM;
+    const predecessors = [
+      {
+        name,
+        relation,
+        from,
+        to: null,
+        replacedAt,
+        replacedFrom: BEA.from,
+        ...predecessor,
+      },
+    ];
+    await residency.db.collection("contacts").updateOne(
+      { id: house.contactId },
+      {
+        $set: {
+          name: "Bea",
+          from: BEA.from,
+          recordId: crypto.randomUUID(),
+          predecessors,
+        },
+      },
+    );
+    return house;
+  }
+
+  it.each([
+    [false, null, ["Bea 31000", "Sam 31000"]],
+    [true, SAM.email, ["Bea 62000"]],
+  ])(
+    "an unconfirmed predecessor is listed until isSamePerson (%s) is sent",
+    async (isSamePerson, email, balances) => {
+      const house = await openOverwritten();
+      const id = house.contactId;
+      expect(await house.questions()).toMatchObject([
+        { kind: "unconfirmed", contactId: id, name: "Bea", formerName: "Sam" },
+      ]);
+      expect(await records("updateContact", { id, isSamePerson })).toMatchObject({
+        email,
+      });
+      await house.charge("2025-04");
+      expect([await house.questions(), await house.balances()]).toEqual([[], balances]);
+    },
+  );
+
+  it("a predecessor's address is listed until it is changed", async () => {
+    const house = await openOverwritten({
+      isConfirmed: true,
+      contactDetails: { email: SAM.email, phone: null },
+    });
+    expect(await house.questions()).toMatchObject([{ kind: "shared_details" }]);
+    await records("updateContact", { id: house.contactId, email: BEA.email });
+    expect(await house.questions()).toEqual([]);
+  });
+
+  it("a later owner is listed until a manager dismisses that, but one with the same first day is not", async () => {
+    const house = await openWith(SAM, true);
+    await house.list(house.unitId, { name: "Sue", from: SAM.from });
+    await join(house.unitId, "Sam's partner");
+    expect(await house.questions()).toEqual([]);
+    await house.list(house.unitId, { name: "Bea", from: BEA.from });
+    const questions = await house.questions();
+    expect(questions).toMatchObject([
+      { kind: "later_owner", unitName: "1", name: "Bea", formerName: "Sam" },
+    ]);
+    const dismiss = () =>
+      records("dismissSaleQuestion", { id: house.unitId, questionId: questions[0].id });
+    await dismiss();
+    expect(await house.questions()).toEqual([]);
+    await expect(dismiss()).rejects.toMatchObject({ code: "NOT_FOUND" });
+  });
+});
+
+describe("correcting a last day that has ended a residency", () => {
+  it.each([`${nextYear}-03-31`, null])(
+    "to %s gives the access back, without a gap in the fees",
+    async (to) => {
+      const house = await openWith(TOM, true);
+      await house.charge("2025-05");
+      await moveOut(house);
+      expect((await house.claim()).status).toBe("pending");
+      const correct = () => records("updateResidency", { id: house.residencyId, to });
+      expect(await correct()).toMatchObject({ status: "verified", from: TOM.from, to });
+      expect([await house.payers("2025-04"), await house.corrections()]).toEqual([
+        ["Tom"],
+        [],
+      ]);
+      expect((await house.send([TOM])).leftOut).toEqual([]);
+      await expect(correct()).rejects.toMatchObject({ code: "ILLEGAL_RESIDENCY_STEP" });
+    },
+  );
+
+  it.each(["revoked", "deleted"])(
+    "gives no access back to somebody whose residency or account was %s",
+    async (way) => {
+      const { residencyId: id, userId } = await openWith(TOM, true);
+      if (way === "revoked")
+        await records("revokeResidency", { id, reason: "Not in the lease" });
+      else {
+        await records("endResidency", { id });
+        billing.users.delete(userId);
+      }
+      await expect(records("updateResidency", { id, to: null })).rejects.toMatchObject({
+        code: "ILLEGAL_RESIDENCY_STEP",
+      });
+    },
+  );
+});
