@@ -5,7 +5,7 @@ import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Job } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
-import { formatDateTime, formatMoney } from "../../language/format.ts";
+import { formatDateTime, formatMoney, toMinorUnits } from "../../language/format.ts";
 import { getCardFormPath } from "../../payments/card-form-path.ts";
 import { usePerson } from "../../shell/person.ts";
 import { ActionButton, type ButtonKind, Spinner } from "../../ui/button.tsx";
@@ -191,7 +191,12 @@ const ManagerActions = ({ job }: { job: Job }): VNode | null =>
         draft={`job/${job.id}/part`}
         explain={explain}
         onSubmit={({ text }) =>
-          changeStatus(job, "completed", text("reason"), Number(text("refundAmount")))
+          changeStatus(
+            job,
+            "completed",
+            text("reason"),
+            toMinorUnits(text("refundAmount"), job.currency),
+          )
         }
       >
         <p>

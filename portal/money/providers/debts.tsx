@@ -1,7 +1,7 @@
 /** Lists what providers must pay back, until a manager records it as repaid or writes it off. */
 import type { VNode } from "preact";
 import { api, type ResponseBody } from "../../api/api.ts";
-import { formatDay, formatMoney } from "../../language/format.ts";
+import { formatDay, formatMoney, toMinorUnits } from "../../language/format.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { CurrencyField } from "../../ui/number-field.tsx";
 import { Heading, Rows } from "../../ui/page.tsx";
@@ -28,7 +28,7 @@ const ClearButton = ({
     onSubmit={({ text }) =>
       api.post("/provider-debts/{id}/clear", {
         path: { id },
-        body: { outcome, amount: Number(text("amount")) },
+        body: { outcome, amount: toMinorUnits(text("amount"), currency) },
       })
     }
     onDone={() => showToast(common.saved)}
