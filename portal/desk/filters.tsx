@@ -7,7 +7,7 @@ import { useLocation } from "preact-iso/router";
 import type { Input } from "../api/api.ts";
 import { useAllPages } from "../api/hooks.ts";
 import { formatPeriod } from "../language/format-period.ts";
-import { locale } from "../language/language.ts";
+import { dateLocale } from "../language/language.ts";
 import { parsePeriod, toInstants } from "../language/period.ts";
 import { withQuery } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
@@ -165,7 +165,7 @@ export function Filters(): VNode {
               period &&
               renderCheckbox(
                 name,
-                t.onlyPeriod({ name, period: formatPeriod(period, locale()) }),
+                t.onlyPeriod({ name, period: formatPeriod(period, dateLocale()) }),
               )
             );
           })}

@@ -6,6 +6,7 @@ import { useLocation } from "preact-iso/router";
 import { ApiError } from "../api/problem.ts";
 import { language } from "../language/language.ts";
 import { withQuery } from "../shell/address.ts";
+import { isAdmin, usePerson } from "../shell/person.ts";
 import { inCurrentBuilding } from "../shell/router.tsx";
 import { t } from "../shell/words.ts";
 import { Loading, WhenLoaded } from "../ui/loaded.tsx";
@@ -24,6 +25,8 @@ async function fetchPages(): Promise<HelpPage[]> {
 
 export default function Help(): VNode {
   const { query, route } = useLocation();
+  const { me, isStaff } = usePerson();
+  const isForStaff = isStaff || isAdmin(me);
   const pages = useQuery({
     queryKey: ["help", language()],
     queryFn: fetchPages,
@@ -31,16 +34,15 @@ export default function Help(): VNode {
   });
   useEffect(() => {
     if (query.page) return;
-    route(
-      withQuery("/app/help", { page: "managers", ...findSection(query.view ?? "") }),
-      true,
-    );
+    const target = { page: "managers", ...findSection(query.view ?? "") };
+    const isSuitable = isForStaff || target.page !== "managers";
+    route(withQuery("/app/help", isSuitable ? target : { page: "portal" }), true);
   }, [query]);
   if (!query.page) return <Loading />;
-  return <WhenLoaded query={pages}>{(all) => <Article pages={all} />}</WhenLoaded>;
+  return <WhenLoaded query={pages}>{(all) => <Article pages={all} isForStaff={isForStaff} />}</WhenLoaded>;
 }
 
-function Article({ pages }: { pages: HelpPage[] }): VNode {
+function Article({ pages, isForStaff }: { pages: HelpPage[]; isForStaff: boolean }): VNode {
   const { page, section = "" } = useLocation().query;
   const { lang, title, html } =
     pages.find(({ name }) => name === page) ?? (pages[0] as HelpPage);
@@ -55,7 +57,7 @@ function Article({ pages }: { pages: HelpPage[] }): VNode {
     <Page title={title}>
       <Tabs
         label={t.help}
-        tabs={pages.map((tab) => [`/app/help?page=${tab.name}`, tab.title])}
+        tabs={pages.filter(({ name }) => isForStaff || name !== "managers").map((tab) => [`/app/help?page=${tab.name}`, tab.title])}
       />
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: Enter on a link also fires a click. */}
       <article

@@ -1,4 +1,4 @@
-/** The staff's link to the help for the current view. */
+/** The link to the help for the current view. */
 import { CircleHelp } from "lucide-preact";
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
@@ -10,7 +10,8 @@ import { t } from "../shell/words.ts";
 export function HelpLink({ isIcon }: { isIcon?: boolean }): VNode | null {
   const { me, isStaff } = usePerson();
   const view = useLocation().path.slice("/app".length) || "/";
-  if (!isStaff && !isAdmin(me)) return null;
+  // A resident's header on a phone has no icon, because the menu has the link.
+  if (isIcon && !isStaff && !isAdmin(me)) return null;
   return (
     <a
       class={`btn btn-secondary ${isIcon ? "p-2" : "btn-sm w-100 mb-3"}`}

@@ -1,13 +1,13 @@
 /** Formats dates and amounts of money in the user's locale. */
 import { formatPeriod, type Period } from "./format-period.ts";
-import { locale } from "./language.ts";
+import { dateLocale, locale } from "./language.ts";
 
 const formatDate = (
   isoDate: string,
   options: Intl.DateTimeFormatOptions,
   timeZone?: string,
 ) =>
-  new Date(isoDate).toLocaleString(locale(), {
+  new Date(isoDate).toLocaleString(dateLocale(), {
     ...options,
     ...(timeZone && { timeZone }),
   });
@@ -39,7 +39,7 @@ export const formatDateTime = (isoDate: string, timeZone?: string): string =>
 export const appendPeriod = (
   text: string | undefined,
   period: Period | null | undefined,
-): string => [text, period && formatPeriod(period, locale())].filter(Boolean).join(" · ");
+): string => [text, period && formatPeriod(period, dateLocale())].filter(Boolean).join(" · ");
 
 /**
  * Formats a time relative to now, such as "5 minutes ago" or "in 3 hours". A time that is seven or more days away is

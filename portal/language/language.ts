@@ -11,13 +11,16 @@ let chosenLocale =
 export const language = (): Language => findLanguage(chosenLocale) ?? "en";
 
 /**
- * Returns the locale for formatting dates and numbers. It is the user's language, with a region (`de-CH`) if the chosen
+ * Returns the locale for formatting numbers. It is the user's language, with a region (`de-CH`) if the chosen
  * locale or the browser names one for that language.
  */
 export const locale = (): string =>
   [chosenLocale, ...navigator.languages].find((tag) =>
     tag.startsWith(`${language()}-`),
   ) ?? language();
+
+/** Returns the locale for dates and times. English ones are written as in notifications: "9 Jan 2027, 15:00". */
+export const dateLocale = (): string => (language() === "en" ? "en-GB" : locale());
 
 /**
  * Stores the new locale and fires `languagechange`, which makes the app render again. Views should call `setLocale`

@@ -2,7 +2,7 @@ import { Star } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import type { Provider, Quote, Review } from "../api/api.ts";
 import { formatDay } from "../language/format.ts";
-import { locale } from "../language/language.ts";
+import { dateLocale, locale } from "../language/language.ts";
 import { usePerson } from "../shell/person.ts";
 import { Tabs } from "../ui/page.tsx";
 import type { TimeRange } from "./fields.tsx";
@@ -31,7 +31,7 @@ export const formatTimeRange = (
   { from, to }: TimeRange,
   timeZone: string | undefined,
 ): string =>
-  new Intl.DateTimeFormat(locale(), {
+  new Intl.DateTimeFormat(dateLocale(), {
     weekday: "short",
     day: "numeric",
     month: "short",

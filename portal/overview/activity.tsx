@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { formatDayParts, formatTimeAgo } from "../language/format.ts";
 import { formatPeriod, type Period } from "../language/format-period.ts";
-import { locale } from "../language/language.ts";
+import { dateLocale, locale } from "../language/language.ts";
 import { inBuilding } from "../shell/address.ts";
 import { useBuildingNames, useScope } from "../shell/scope.tsx";
 import { categories } from "../tickets/terms.tsx";
@@ -63,7 +63,7 @@ export function Activity({ figures }: { figures: Figures[] }): VNode | null {
   return (
     <>
       <Heading text={t.lastWeeks({ count: weeks.length })}>
-        <span class="text-body-secondary">{formatPeriod({ from, to }, locale())}</span>
+        <span class="text-body-secondary">{formatPeriod({ from, to }, dateLocale())}</span>
       </Heading>
       <div class="chart-columns">
         {overdue.length > 0 && (
@@ -132,7 +132,7 @@ function TicketCharts({
           { name: t.ended, color: "--accent" },
         ]}
         groups={weeks.map(({ from, to }, weekIndex) => ({
-          name: formatPeriod({ from, to }, locale()),
+          name: formatPeriod({ from, to }, dateLocale()),
           tick: formatDayParts(from, { day: "numeric", month: "numeric" }),
           hrefs: ["created", "ended"].map((filter) =>
             link("/app/desk", { status: "all", [filter]: `${from}/${to}` }),

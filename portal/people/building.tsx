@@ -15,6 +15,7 @@ import { BuildingFields } from "./building-fields.tsx";
 import { CommonAreas } from "./common-areas.tsx";
 import { OwnFlats } from "./own-flats.tsx";
 import { RemoveBuilding } from "./removal.tsx";
+import { ServiceHours } from "./service-hours.tsx";
 import { CorrectTimeZone } from "./time-zone.tsx";
 import { t } from "./words.ts";
 
@@ -59,6 +60,7 @@ export default function BuildingView({ id }: { id?: string }): VNode {
         )}
       </WhenLoaded>
       {canEdit && <CommonAreas id={details.id} />}
+      {canEdit && <ServiceHours building={details} />}
       {canEdit && (
         <div class="d-flex flex-wrap gap-2 my-4">
           <CorrectTimeZone building={details} />

@@ -3,7 +3,7 @@ import { Printer } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { formatTimeAgo } from "../language/format.ts";
-import { locale } from "../language/language.ts";
+import { dateLocale } from "../language/language.ts";
 import { ActionButton, type ButtonKind } from "../ui/button.tsx";
 import { common } from "../ui/words.ts";
 
@@ -51,7 +51,7 @@ export const RelativeTime = ({ at }: { at: string }): VNode => (
   <>
     <span class="d-print-none">{formatTimeAgo(at)}</span>
     <span class="d-none d-print-inline">
-      {new Date(at).toLocaleString(locale(), { dateStyle: "short", timeStyle: "short" })}
+      {new Date(at).toLocaleString(dateLocale(), { dateStyle: "short", timeStyle: "short" })}
     </span>
   </>
 );

@@ -75,6 +75,7 @@ export default function BookingPage({ id }: { id: string }): VNode {
                     : null,
                 ],
                 [t.reason, booking.reasonText],
+                [t.series, booking.seriesId && <a key="series" href={`/app/booking-series/${booking.seriesId}`}>{t.allDates}</a>],
               ]}
             />
             {isPaid && <p class="alert alert-info mt-3 mb-0">{paymentTexts.paidHelp}</p>}
@@ -156,6 +157,7 @@ function BookingActions({
         <>
           <ActionButton
             kind="primary"
+            explain={explain}
             onClick={() => api.post("/bookings/{id}/approve", { path })}
           >
             {t.approve}

@@ -3,7 +3,7 @@ import { useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { useAllPages, useList } from "../api/hooks.ts";
 import { formatPeriod } from "../language/format-period.ts";
-import { locale } from "../language/language.ts";
+import { dateLocale } from "../language/language.ts";
 import { parsePeriod, toInstants } from "../language/period.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { PagedList } from "../ui/loaded.tsx";
@@ -26,8 +26,10 @@ export default function Bookings(): VNode {
         ? { to: now }
         : { upcoming: true };
   const bookings = useList("/bookings", { query: { buildingId, ...filter } });
-  const waitingEntries = useAllPages("/waiting")
-    .data?.filter(({ status }) => status === "waiting" || status === "offered")
+  const isComingTab = !period && !query.status && !query.when;
+  const waitingEntries = (useAllPages("/waiting").data ?? [])
+    .filter((entry) => isComingTab && entry.buildingId === buildingId)
+    .filter(({ status }) => status === "waiting" || status === "offered")
     .sort((a, b) => a.from.localeCompare(b.from));
   const approvalTabs = usePerson().isManager
     ? [["/app/bookings?status=pending_approval", t.toApprove] as const]
@@ -42,16 +44,15 @@ export default function Bookings(): VNode {
             ["/app/bookings", t.coming],
             ...approvalTabs,
             ["/app/bookings?when=past", t.past],
-            ...(period ? [[url, formatPeriod(period, locale())] as const] : []),
+            ...(period ? [[url, formatPeriod(period, dateLocale())] as const] : []),
           ]}
         />
       </div>
-      <PagedList query={bookings} empty={t.noBookings}>
+{(waitingEntries.length === 0 || bookings.data?.length !== 0) && (<PagedList query={bookings} empty={t.noBookings}>
         {(items) => <BookingRows bookings={items} />}
-      </PagedList>
+      </PagedList>)}
       <Rows>
-        {!period &&
-          waitingEntries?.map((entry) => (
+        {waitingEntries.map((entry) => (
             <Row
               key={entry.id}
               href={`/app/waiting/${entry.id}`}

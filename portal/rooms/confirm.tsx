@@ -5,6 +5,7 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type Booking, type Resource } from "../api/api.ts";
+import { queryClient } from "../api/hooks.ts";
 import { formatMoney } from "../language/format.ts";
 import { useMembers } from "../people/members.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
@@ -122,7 +123,10 @@ export function ConfirmMove(props: SlotSelection & { booking: Booking }): VNode 
   const isStaff = worksIn(usePerson().me, room.buildingId);
   const times = toTimeRange(slots);
   async function move(): Promise<void> {
-    await api.post("/bookings/{id}/move", { path: { id: booking.id }, body: times });
+    const path = { id: booking.id };
+    const movedBooking = await api.post("/bookings/{id}/move", { path, body: times });
+    // The booking's page would otherwise show the old time until it has loaded again.
+    queryClient.setQueryData(["/bookings/{id}", { path }], movedBooking);
     route(`/app/bookings/${booking.id}`, true);
   }
   if (times.from === booking.from && times.to === booking.to)

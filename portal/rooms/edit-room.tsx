@@ -7,7 +7,6 @@ import { useLocation } from "preact-iso/router";
 import { api, type Resource } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
-import { ApiError } from "../api/problem.ts";
 import { toMinorUnits } from "../language/format.ts";
 import { type PictureChange, PictureField } from "../photos/picture-field.tsx";
 import { shrinkPhoto } from "../photos/shrink.ts";
@@ -19,7 +18,9 @@ import { WhenLoaded } from "../ui/loaded.tsx";
 import { CurrencyField, NumberField } from "../ui/number-field.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
+import { readAnswer, useAffectedBookings } from "./affected.tsx";
 import { HoursFields, readOpeningHours } from "./hours.tsx";
+import { RefundFields, readRefundTiers } from "./refund-fields.tsx";
 import { explain, priceUnits, t } from "./words.ts";
 
 export default function EditRoom({ id }: { id?: string }): VNode {
@@ -56,7 +57,7 @@ export default function EditRoom({ id }: { id?: string }): VNode {
 function RoomForm({ room, currency }: { room?: Resource; currency: string }): VNode {
   const { route } = useLocation();
   const building = useBuilding();
-  const [affectsBookings, setAffectsBookings] = useState(false);
+  const { ask, question } = useAffectedBookings(room);
   const [picture, setPicture] = useState<PictureChange>();
   // Remembers the saved room. If the picture's upload then fails, the next attempt updates this room instead of adding
   // another.
@@ -73,6 +74,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
       quotaPerWeek: Number(text("quota")) || null,
       needsApproval: has("needsApproval"),
       openingHours: readOpeningHours(values),
+      ...(installed.billing && { cancellation: readRefundTiers(values) }),
     };
     const existingRoom = room ?? savedRoom;
     const saved = await (existingRoom
@@ -82,19 +84,14 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
           body: {
             ...rules,
             status: has("closed") ? "inactive" : "active",
-            affected: optional("affected") as "keep" | "cancel" | undefined,
-            reason: optional("reason"),
+...readAnswer(values),
           },
         }).then(() => ({ ...existingRoom, ...rules }) as Resource)
       : api.post("/buildings/{id}/resources", {
           path: { id: building.id },
           body: { ...rules, kind: "room", currency },
         })
-    ).catch((error: unknown) => {
-      if (error instanceof ApiError && error.code === "BOOKINGS_AFFECTED")
-        setAffectsBookings(true);
-      throw error;
-    });
+    ).catch(ask);
     setSavedRoom(saved);
     const path = { id: saved.id };
     if (picture)
@@ -115,12 +112,13 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
         onSubmit={save}
         explain={explain}
       >
-        <Field name="name" label={t.name} initial={room?.name} />
+        <Field name="name" label={t.name} initial={room?.name} maxLength={120} />
         <TextArea
           name="description"
           label={t.description}
           initial={room?.description}
           rows={2}
+ maxLength={2_000}
           optional
         />
         <PictureField storedUrl={room?.pictureUrl} change={picture} onChange={setPicture}>
@@ -157,6 +155,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
           />
         </div>
         <HoursFields initial={room?.openingHours} />
+{installed.billing && <RefundFields initial={room?.cancellation} />}
         <div class="mb-3">
           <CheckField
             name="needsApproval"
@@ -171,19 +170,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
             />
           )}
         </div>
-        {affectsBookings && (
-          <>
-            <Select
-              name="affected"
-              label={t.affected}
-              choices={[
-                ["keep", t.keepThem],
-                ["cancel", t.cancelThem({ hasFees: installed.billing })],
-              ]}
-            />
-            <TextArea name="reason" label={t.reason} rows={2} optional />
-          </>
-        )}
+{question}
       </Form>
     </Card>
   );

@@ -1,5 +1,5 @@
 /**
- * The form fields for a room's opening hours. Each row has weekdays, a start and an end. A row without weekdays is not
+ * The form fields for opening hours. Each row has weekdays, a start and an end. A row without weekdays is not
  * saved.
  */
 import type { VNode } from "preact";
@@ -8,6 +8,7 @@ import type { Resource } from "../api/api.ts";
 import { locale } from "../language/language.ts";
 import { CheckField, Field } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
+import { InputError } from "../ui/problem.tsx";
 import { t } from "./words.ts";
 
 type Hours = Resource["openingHours"];
@@ -15,7 +16,7 @@ type Hours = Resource["openingHours"];
 const WEEKDAYS = [1, 2, 3, 4, 5, 6, 7];
 const MAX_ROWS = 21;
 /** Returns the short name of a weekday, where 1 is Monday. January 2024 is used because it began on a Monday. */
-const formatWeekday = (day: number): string =>
+export const formatWeekday = (day: number): string =>
   new Date(2024, 0, day).toLocaleDateString(locale(), { weekday: "short" });
 
 export function HoursFields({
@@ -65,9 +66,12 @@ export function HoursFields({
   );
 }
 
-export const readOpeningHours = ({ getAll, text }: FormValues): Hours =>
-  Array.from({ length: MAX_ROWS }, (_, row) => ({
+export function readOpeningHours({ getAll, text }: FormValues): Hours {
+  const hours = Array.from({ length: MAX_ROWS }, (_, row) => ({
     days: getAll(`days${row}`).map(Number),
     from: text(`from${row}`),
     to: text(`to${row}`).replace("00:00", "24:00"),
   })).filter(({ days }) => days.length > 0);
+  if (hours.length === 0) throw new InputError(t.noWeekday);
+  return hours;
+}

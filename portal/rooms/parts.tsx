@@ -2,7 +2,7 @@ import { ChevronLeft, ChevronRight } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Booking, Resource } from "../api/api.ts";
 import { formatDayParts, formatMoney } from "../language/format.ts";
-import { locale } from "../language/language.ts";
+import { dateLocale } from "../language/language.ts";
 import { toWallClock } from "../marketplace/wall-clock.ts";
 import { useIsPaid } from "../payments/use-is-paid.ts";
 import { t as paymentTexts } from "../payments/words.ts";
@@ -110,7 +110,7 @@ export const formatTimeRange = (
   { from, to }: { from: string; to: string },
   timeZone: string | undefined,
 ): string =>
-  new Intl.DateTimeFormat(locale(), {
+  new Intl.DateTimeFormat(dateLocale(), {
     weekday: "short",
     day: "numeric",
     month: "short",

@@ -1,11 +1,16 @@
 import type { VNode } from "preact";
+import { api, type Resource } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { Cover } from "../photos/cover.tsx";
 import { manages, usePerson } from "../shell/person.ts";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
+import { readAnswer, useAffectedBookings } from "./affected.tsx";
 import { Calendar } from "./calendar.tsx";
+import { Closures } from "./closures.tsx";
+import type { SpecialDay } from "./closed-days.ts";
+import type { FormValues } from "../ui/form.tsx";
 import { describePrice } from "./parts.tsx";
 import { t } from "./words.ts";
 
@@ -32,10 +37,30 @@ export default function Room({ id }: { id: string }): VNode {
                 </p>
               </div>
             </div>
+            <RoomClosures room={room} />
             <Calendar key={room.id} room={room} />
           </>
         )}
       </WhenLoaded>
     </Page>
+  );
+}
+
+function RoomClosures({ room }: { room: Resource }): VNode {
+  const { id, version, buildingId, timeZone } = room;
+  const { ask, question } = useAffectedBookings(room);
+  const save = (exceptions: SpecialDay[], values?: FormValues): Promise<unknown> =>
+    api
+      .patch("/resources/{id}", { path: { id }, version, body: { exceptions, ...readAnswer(values) } })
+      .catch(ask);
+  return (
+    <Closures
+      days={room.exceptions}
+      maxDays={400}
+      timeZone={timeZone}
+      save={manages(usePerson().me, buildingId) ? save : undefined}
+    >
+      {question}
+    </Closures>
   );
 }

@@ -3,10 +3,10 @@
  */
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import type { Booking, Resource } from "../api/api.ts";
+import type { Booking, Resource, Waiting } from "../api/api.ts";
 import { useAllPages, useApi } from "../api/hooks.ts";
 import { formatDayParts, formatTime } from "../language/format.ts";
-import { locale } from "../language/language.ts";
+import { dateLocale } from "../language/language.ts";
 import { addDays, toInstants } from "../language/period.ts";
 import { toWallClock } from "../marketplace/wall-clock.ts";
 import { usePerson } from "../shell/person.ts";
@@ -14,6 +14,7 @@ import { ControlledSelect } from "../ui/choice.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { type BookerState, ConfirmBooking, ConfirmMove } from "./confirm.tsx";
 import { type Day, isTaken, listConsecutiveSlots, type Slot } from "./days.ts";
+import { Offer } from "./offer.tsx";
 import { RESERVED_STATUSES } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
@@ -61,7 +62,7 @@ function formatSlotTime(timestamp: string, timeZone: string): string {
       toWallClock(timestamp, timeZone),
   );
   return isRepeated
-    ? new Date(timestamp).toLocaleTimeString(locale(), {
+    ? new Date(timestamp).toLocaleTimeString(dateLocale(), {
         hour: "numeric",
         minute: "2-digit",
         timeZoneName: "short",
@@ -83,19 +84,25 @@ function SlotPicker({
     useAllPages("/bookings", {
       query: { resourceId, ...day, statuses: RESERVED_STATUSES },
     }).data ?? [];
+  const waitingEntries = useAllPages("/waiting", {}, { enabled: !movedBooking }).data ?? [];
+  const findOffer = (slot: Slot | undefined): Waiting | undefined =>
+    waitingEntries.find(
+      ({ status, from, to, ...entry }) =>
+        slot && !movedBooking && status === "offered" && entry.resourceId === resourceId && from < slot.to && to > slot.from,
+    );
   const allSlots = days[0]?.slots ?? [];
   const visibleSlots = allSlots.filter(
-    (slot) => isTaken(slot) || [null, "too_short"].includes(slot.reason),
+    (slot) => isTaken(slot) || findOffer(slot) || [null, "too_short"].includes(slot.reason),
   );
   const [length, setLength] = useState(room.minSlots);
   const isOwn = (slot: Slot): boolean =>
     bookings.some(
       ({ userId, from, to }) => userId === me.id && from < slot.to && to > slot.from,
     );
-  // Selecting a taken slot joins the waiting list. That is not possible for the user's own booking, or when moving a
-  // booking.
+  // Selecting a taken slot joins the waiting list. That is not possible for the user's own booking or offer, or when
+  // moving a booking.
   const isExcluded = (slot: Slot): boolean =>
-    isTaken(slot) && (Boolean(movedBooking) || isOwn(slot));
+    isTaken(slot) && Boolean(movedBooking || isOwn(slot) || findOffer(slot));
   // The slots are stored as they were when the user selected them. If somebody books them in the meantime, the server
   // rejects the request and says why.
   const [selectableSlots, setSelectableSlots] = useState(() => {
@@ -105,10 +112,13 @@ function SlotPicker({
       : [];
   });
   const selectedSlots = selectableSlots.slice(0, length);
+  const offer = findOffer(selectedSlots[0]);
   const summary = useRef<HTMLDivElement>(null);
 
   function renderSlot(slot: Slot): VNode {
-    const state = !isTaken(slot) ? "free" : isOwn(slot) ? "own" : "full";
+    const isOffered = Boolean(findOffer(slot));
+    const state = isOffered || !isTaken(slot) ? "free" : isOwn(slot) ? "own" : "full";
+    const choice = isOffered ? [slot] : listConsecutiveSlots(days, slot.from, room, isExcluded);
     const places = room.capacity > 1 && slot.free > 0 && t.places({ count: slot.free });
     return (
       <button
@@ -116,9 +126,9 @@ function SlotPicker({
         type="button"
         class={`day is-${state}`}
         aria-pressed={selectedSlots.some(({ from }) => from === slot.from)}
-        disabled={listConsecutiveSlots(days, slot.from, room, isExcluded).length === 0}
+        disabled={choice.length === 0}
         onClick={() => {
-          setSelectableSlots(listConsecutiveSlots(days, slot.from, room, isExcluded));
+          setSelectableSlots(choice);
           setLength(room.minSlots);
           props.onChoose?.();
           requestAnimationFrame(() =>
@@ -130,7 +140,7 @@ function SlotPicker({
           {formatSlotTime(slot.from, timeZone)}
           {room.unit !== "hour" && ` – ${formatSlotTime(slot.to, timeZone)}`}
         </span>{" "}
-        <small>{isOwn(slot) ? t.yours : state === "full" ? t.taken : places}</small>
+        <small>{isOffered ? t.keptForYou : isOwn(slot) ? t.yours : state === "full" ? t.taken : places}</small>
       </button>
     );
   }
@@ -160,7 +170,7 @@ function SlotPicker({
       </div>
       {selectedSlots.length > 0 && (
         <div ref={summary} class="d-grid gap-3 border-top mt-3 pt-3">
-          {selectableSlots.length > room.minSlots && (
+          {!offer && selectableSlots.length > room.minSlots && (
             <ControlledSelect
               label={t.to}
               isImmediate
@@ -169,7 +179,7 @@ function SlotPicker({
               choices={selectableSlots.map(toEndChoice).slice(room.minSlots - 1)}
             />
           )}
-          {movedBooking ? (
+          {offer ? <Offer offer={offer} room={room} /> : movedBooking ? (
             <ConfirmMove room={room} slots={selectedSlots} booking={movedBooking} />
           ) : (
             <ConfirmBooking {...props} slots={selectedSlots} bookerState={bookerState} />

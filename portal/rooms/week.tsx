@@ -7,7 +7,7 @@ import type { Booking, Resource } from "../api/api.ts";
 import { useAllPages, useApi } from "../api/hooks.ts";
 import { formatDayParts, formatTime } from "../language/format.ts";
 import { formatPeriod } from "../language/format-period.ts";
-import { locale } from "../language/language.ts";
+import { dateLocale, locale } from "../language/language.ts";
 import { addDays, parseDay, toInstants } from "../language/period.ts";
 import { useIsPaid } from "../payments/use-is-paid.ts";
 import { t as paymentTexts } from "../payments/words.ts";
@@ -53,7 +53,7 @@ export default function Week(): VNode {
           <div class="card card-body mb-3">
             <div class="week-head d-flex flex-wrap gap-2 mb-1">
               <Pager
-                title={formatPeriod(week, locale())}
+                title={formatPeriod(week, dateLocale())}
                 earlier={[t.earlier, goToDay(addDays(selectedDay, -7))]}
                 later={[t.later, goToDay(addDays(selectedDay, 7))]}
               />

@@ -5,6 +5,7 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { useApi } from "../api/hooks.ts";
 import { features } from "../features.ts";
+import { HelpLink } from "../help/link.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { Page } from "../ui/page.tsx";
 import type { MenuEntry } from "./feature.ts";
@@ -108,6 +109,7 @@ export function PhoneBar(): VNode {
 export const MenuView = (): VNode => (
   <Page title={t.menu}>
     <div class="card card-body">
+      <HelpLink />
       <FullMenu label={t.more} />
     </div>
   </Page>

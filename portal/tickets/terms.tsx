@@ -2,7 +2,7 @@
 import { MessageCircle } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
-import { locale } from "../language/language.ts";
+import { dateLocale } from "../language/language.ts";
 import { texts } from "../language/texts.ts";
 import { Badge, type Tone } from "../ui/page.tsx";
 
@@ -43,7 +43,7 @@ export const byVisitTime = (
 
 /** Formats the time of a visit, such as "Tue, 2 Mar, 09:00". */
 export const formatVisit = (isoDate: string, timeZone: string | undefined): string =>
-  new Date(isoDate).toLocaleString(locale(), {
+  new Date(isoDate).toLocaleString(dateLocale(), {
     weekday: "short",
     day: "numeric",
     month: "short",

@@ -220,6 +220,20 @@ export const booking = defineContract({
         }),
       ),
     }),
+    /** A manager has closed the resource for the booking's time, and has chosen to keep the booking. */
+    "booking.kept": event(
+      {
+        ...bookingFields,
+        userId,
+        ...span,
+        status: BookingStatusSchema,
+        reason: nullable(Type.String()),
+        isBulk,
+        actorId,
+        version,
+      },
+      { personal: { of: "userId", blank: { reason: null } } },
+    ),
     "booking.checked_in": event({ ...bookingFields, userId, at: Time, version }),
     "booking.moved": event({
       ...bookingFields,

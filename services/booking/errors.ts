@@ -163,6 +163,10 @@ export const NotWaitingError = conflict(
   "NOT_WAITING_FOR_APPROVAL",
   (status: BookingStatus) => `The booking is ${status} and does not wait for approval.`,
 );
+export const BookingInClosedTimeError = conflict(
+  "BOOKING_IN_CLOSED_TIME",
+  "The resource is closed at the booking's time. Move or reject the booking, or open the resource again.",
+);
 export const BookingFinalError = conflict(
   "BOOKING_FINAL",
   (status: BookingStatus) => `The booking is ${status} and can't be moved any more.`,

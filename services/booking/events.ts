@@ -190,6 +190,21 @@ export function publishRefundDue(
   );
 }
 
+export function publishKept(
+  tx: Tx<"booking">,
+  booking: BookingDoc,
+  reason: string | null,
+  actorId: string,
+): void {
+  const { _id, userId, status, from, to } = booking;
+  const span = { startsAt: from.toISOString(), endsAt: to.toISOString() };
+  tx.publish(
+    "booking.kept",
+    { ...toBookingFields(booking), userId, ...span, status, reason, actorId, isBulk: true },
+    { aggregateId: _id },
+  );
+}
+
 export function publishMoved(
   tx: Tx<"booking">,
   before: BookingDoc,

@@ -116,6 +116,7 @@ export const notifications = defineContract({
     "building.updated",
     "registration.repeated",
     "booking.moved",
+    "booking.kept",
     "booking.offered",
     "booking.cancelled",
     "refund.issued",

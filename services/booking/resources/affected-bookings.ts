@@ -5,7 +5,7 @@
 import type { Names } from "#shared/directory/names";
 import type { AffectedBooking } from "../errors.ts";
 import type { BookingDoc } from "../model.ts";
-import { computeDays, type Day } from "./calendar.ts";
+import { areConsecutive, computeDays, type Day } from "./calendar.ts";
 import type { BookableResourceDoc } from "./resource.ts";
 
 export const viewAffected =
@@ -42,4 +42,21 @@ export function isAffectedByChange(
     .filter((slot) => slot.start >= start && slot.end <= end);
   const days = computeDays(after, start, end);
   return slots.some((slot) => !isOpen(days, slot.start, slot.end));
+}
+
+/** Returns whether the resource is inactive, or is closed during a part of the booking. */
+export function isClosedDuring(
+  resource: BookableResourceDoc,
+  { from, to }: Pick<BookingDoc, "from" | "to">,
+): boolean {
+  const [start, end] = [from.getTime(), to.getTime()];
+  const days = computeDays(resource, start, end);
+  const slots = days
+    .flatMap((day) => day.slots)
+    .filter((slot) => slot.start < end && slot.end > start);
+  const hasGap = slots.some((slot, index) => {
+    const next = slots[index + 1];
+    return next && !areConsecutive(resource.unit, slot, next);
+  });
+  return resource.status !== "active" || !isOpen(days, start, end) || hasGap;
 }

@@ -71,8 +71,10 @@ export function computeDay(calendar: Calendar, day: DateTime): Day {
 export const isOvernight = ({ from, to }: { from: string; to: string }): boolean =>
   to < from;
 
-const findException = ({ exceptions }: Calendar, day: DateTime) =>
-  exceptions.find(({ date }) => date === day.toISODate());
+const findException = ({ exceptions }: Calendar, day: DateTime) => {
+  const isoDate = day.toISODate();
+  return exceptions.find(({ date }) => date === isoDate);
+};
 
 const getOpeningHours = (
   calendar: Calendar,

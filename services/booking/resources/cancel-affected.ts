@@ -8,7 +8,7 @@ import type { NameContext } from "#shared/directory/names";
 import { applyCancellation } from "../bookings/decisions.ts";
 import { setTimer } from "../bookings/timers.ts";
 import { BookingsAffectedError, CancelReasonMissingError } from "../errors.ts";
-import { publishStatusChange } from "../events.ts";
+import { publishKept, publishStatusChange } from "../events.ts";
 import { ACTIVE_STATUSES, type BookingDoc } from "../model.ts";
 import { loadBookingNames } from "../names.ts";
 import { bookings, saveBooking } from "../repository.ts";
@@ -24,6 +24,7 @@ const MAX_LISTED_BOOKINGS = 100;
 export interface AffectedBookingsDecision {
   affected: "keep" | "cancel" | undefined;
   reason: string | undefined;
+  actorId: string;
 }
 
 interface JobData {
@@ -69,21 +70,25 @@ export async function checkNoneAffected(
 }
 
 /**
- * Schedules jobs that cancel the bookings affected by the change of the resource, if the manager has chosen to cancel
- * them.
+ * Applies the manager's choice to the bookings that the change of the resource affects. The holders of kept bookings
+ * are told, and the other bookings are cancelled by background jobs.
  * @throws CancelReasonMissingError if bookings are to be cancelled and no reason is given
  */
-export async function scheduleCancellations(
+export async function handleAffected(
   tx: Tx<"booking">,
   before: BookableResourceDoc,
   after: BookableResourceDoc,
-  { affected, reason }: AffectedBookingsDecision,
+  { affected, reason, actorId }: AffectedBookingsDecision,
 ): Promise<void> {
-  if (affected !== "cancel") return;
+  if (affected === undefined) return;
   const futureBookings = await bookings(tx)
     .find(buildFutureFilter(after, tx.now))
     .toArray();
   const affectedBookings = filterAffected(futureBookings, before, after);
+  if (affected === "keep") {
+    for (const booking of affectedBookings) publishKept(tx, booking, reason ?? null, actorId);
+    return;
+  }
   if (affectedBookings.length === 0) return;
   if (reason === undefined) throw new CancelReasonMissingError();
   const ids = affectedBookings.map(({ _id }) => _id);

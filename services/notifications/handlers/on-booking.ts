@@ -128,6 +128,20 @@ export const onBooking = {
       },
     ];
   },
+  /** Has no template of its own, because a node of 1.9.0 can't list notifications whose template it doesn't know. */
+  "booking.kept": async (event, tx) => {
+    const { bookingId, userId, actorId, startsAt, endsAt, status, reason } = event.payload;
+    const slot = await loadSlot(tx, event.payload, startsAt, endsAt);
+    return [
+      {
+        to: [userId],
+        except: actorId,
+        template: "booking_status_changed",
+        variables: { ...slot, status, reason, isClosed: true },
+        subject: toSubject(bookingId),
+      },
+    ];
+  },
   "booking.moved": async (event, tx) => {
     const { bookingId, userId, actorId, from, to, stillAwaitsApproval } = event.payload;
     if (userId === null || (userId === actorId && !stillAwaitsApproval)) return [];

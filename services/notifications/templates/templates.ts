@@ -167,6 +167,8 @@ export interface TemplateVariables
     status: string;
     reason: string | null;
     refund?: Money;
+    /** Whether the resource has been closed for the booking's time. The status has then not changed. */
+    isClosed?: boolean;
   };
   booking_moved: Slot;
   invoice_issued: {

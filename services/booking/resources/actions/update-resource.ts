@@ -8,7 +8,7 @@ import { createResourceViewer } from "../../pictures/pictures.ts";
 import { checkCurrency, resources } from "../../repository.ts";
 import { offerFreedTime } from "../../waiting/freed.ts";
 import { endClosedOffers } from "../../waiting/offers.ts";
-import { checkNoneAffected, scheduleCancellations } from "../cancel-affected.ts";
+import { checkNoneAffected, handleAffected } from "../cancel-affected.ts";
 import { applyResourceChanges } from "../resource.ts";
 
 export const updateResource = implement("booking.updateResource", async (context) => {
@@ -36,7 +36,7 @@ export const updateResource = implement("booking.updateResource", async (context
       throw new NotFoundError("The resource");
     checkVersion(before, ifMatch);
     const after = applyResourceChanges(before, changes, tx.now);
-    await scheduleCancellations(tx, before, after, { affected, reason });
+    await handleAffected(tx, before, after, { affected, reason, actorId: actor.userId });
     await checkCurrency(tx, after);
     await overwrite(tx, resources, after);
     publishResource(tx, after);

@@ -7,14 +7,15 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { Names } from "#shared/directory/names";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { cancel, decideApproval } from "../../bookings/decisions.ts";
+import { approve, cancel } from "../../bookings/decisions.ts";
 import { retryOnConflict } from "../../bookings/reserve.ts";
 import { setTimer } from "../../bookings/timers.ts";
 import { SeriesOverError } from "../../errors.ts";
 import { publishStatusChange } from "../../events.ts";
 import { ACTIVE_STATUSES, type BookingDoc, canSee, viewBooking } from "../../model.ts";
 import { loadBookingNames } from "../../names.ts";
-import { bookings, saveBooking } from "../../repository.ts";
+import { bookings, findResource, saveBooking } from "../../repository.ts";
+import { isClosedDuring } from "../../resources/affected-bookings.ts";
 
 const viewSeries = (id: string, bookingDocs: readonly BookingDoc[], names: Names) => ({
   id,
@@ -105,10 +106,18 @@ export const cancelSeries = implement("booking.cancelSeries", (context) =>
   }),
 );
 
-export const approveSeries = implement("booking.approveSeries", (context) =>
-  changeSeries(context, {
-    isAllowed: ({ buildingId }) => isManagerOf(context.actor, buildingId),
-    appliesTo: ({ status }) => status === "pending_approval",
-    decide: (booking, now) => decideApproval(booking, "confirmed", null, now),
-  }),
-);
+/** Approves the waiting bookings, except those in a closed time. If only those are left, the request is rejected. */
+export const approveSeries = implement("booking.approveSeries", async (context) => {
+  const { params, actor, store } = context;
+  const isAllowed = ({ buildingId }: BookingDoc): boolean => isManagerOf(actor, buildingId);
+  const series = filterAllowed(await findSeries(store.db, params.id), isAllowed);
+  const resource = await findResource(store.db, series[0]?.resourceId ?? "", actor);
+  const isWaiting = ({ status }: BookingDoc): boolean => status === "pending_approval";
+  const isApprovable = (booking: BookingDoc): boolean =>
+    isWaiting(booking) && !isClosedDuring(resource, booking);
+  return changeSeries(context, {
+    isAllowed,
+    appliesTo: series.some(isApprovable) ? isApprovable : isWaiting,
+    decide: (booking, now) => approve(booking, resource, now),
+  });
+});

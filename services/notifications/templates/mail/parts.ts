@@ -204,10 +204,13 @@ export const MAIL_PARTS_BY_TEMPLATE: {
   booking_series_created: ({ status }, context) => ({
     paragraphs: [context.text.body, describeNextStep(status, context)],
   }),
-  booking_status_changed: ({ status, reason, refund, ...slot }, context) => ({
-    facts: { time: context.formatPeriod(slot), reason },
-    paragraphs: [describeRefund(refund, context), describeNextStep(status, context)],
-  }),
+  booking_status_changed: ({ status, reason, refund, isClosed, ...slot }, context) =>
+    isClosed
+      ? { paragraphs: [context.text.body] }
+      : {
+          facts: { time: context.formatPeriod(slot), reason },
+          paragraphs: [describeRefund(refund, context), describeNextStep(status, context)],
+        },
   booking_moved: (_, { text, sentences }) => ({
     paragraphs: [text.body, sentences.cancelIfAway],
   }),
