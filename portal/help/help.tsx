@@ -39,10 +39,20 @@ export default function Help(): VNode {
     route(withQuery("/app/help", isSuitable ? target : { page: "portal" }), true);
   }, [query]);
   if (!query.page) return <Loading />;
-  return <WhenLoaded query={pages}>{(all) => <Article pages={all} isForStaff={isForStaff} />}</WhenLoaded>;
+  return (
+    <WhenLoaded query={pages}>
+      {(all) => <Article pages={all} isForStaff={isForStaff} />}
+    </WhenLoaded>
+  );
 }
 
-function Article({ pages, isForStaff }: { pages: HelpPage[]; isForStaff: boolean }): VNode {
+function Article({
+  pages,
+  isForStaff,
+}: {
+  pages: HelpPage[];
+  isForStaff: boolean;
+}): VNode {
   const { page, section = "" } = useLocation().query;
   const { lang, title, html } =
     pages.find(({ name }) => name === page) ?? (pages[0] as HelpPage);
@@ -57,7 +67,9 @@ function Article({ pages, isForStaff }: { pages: HelpPage[]; isForStaff: boolean
     <Page title={title}>
       <Tabs
         label={t.help}
-        tabs={pages.filter(({ name }) => isForStaff || name !== "managers").map((tab) => [`/app/help?page=${tab.name}`, tab.title])}
+        tabs={pages
+          .filter(({ name }) => isForStaff || name !== "managers")
+          .map((tab) => [`/app/help?page=${tab.name}`, tab.title])}
       />
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: Enter on a link also fires a click. */}
       <article

@@ -39,7 +39,8 @@ export const formatDateTime = (isoDate: string, timeZone?: string): string =>
 export const appendPeriod = (
   text: string | undefined,
   period: Period | null | undefined,
-): string => [text, period && formatPeriod(period, dateLocale())].filter(Boolean).join(" · ");
+): string =>
+  [text, period && formatPeriod(period, dateLocale())].filter(Boolean).join(" · ");
 
 /**
  * Formats a time relative to now, such as "5 minutes ago" or "in 3 hours". A time that is seven or more days away is

@@ -5,12 +5,14 @@ import { useList } from "../api/hooks.ts";
 import { formatTimeAgo } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { Gallery, type GalleryFile } from "../photos/gallery.tsx";
+import { AllowButton } from "../posts/content.tsx";
 import { useFiles } from "../posts/files.ts";
 import { reasons } from "../posts/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { PagedList } from "../ui/loaded.tsx";
 import { Badge, Card, Page, Tabs } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
@@ -89,6 +91,11 @@ function CaseCard({ item, files }: { item: Case; files: GalleryFile[] }): VNode 
           {note}
         </p>
       ))}
+      {item.noteForAuthor && (
+        <p class="prose small">
+          {t.noteForAuthor}: {item.noteForAuthor}
+        </p>
+      )}
       {item.note && (
         <p class="prose small">
           {t.note}: {item.note}
@@ -96,6 +103,9 @@ function CaseCard({ item, files }: { item: Case; files: GalleryFile[] }): VNode 
       )}
       <div class="d-flex flex-wrap gap-2">
         {status === "pending" && <DecisionButtons item={item} />}
+        {status === "rejected" && content.status === "hidden" && (
+          <AllowButton caseId={item.id} />
+        )}
         {content.authorId && status !== "approved" && (
           <SilenceButton userId={content.authorId} name={content.authorName} />
         )}
@@ -109,11 +119,15 @@ function DecisionButtons({ item: { id, version } }: { item: Case }): VNode {
   // it.
   const decide = (
     decision: "approved" | "rejected" | "removed",
-    note?: string,
+    values?: FormValues,
   ): Promise<unknown> =>
     api.post("/moderation/cases/{id}/decision", {
       path: { id },
-      body: { decision, note },
+      body: {
+        decision,
+        note: values?.optional("note"),
+        noteForAuthor: values?.optional("noteForAuthor"),
+      },
       version,
     });
   const renderDecisionDialog = (
@@ -126,9 +140,16 @@ function DecisionButtons({ item: { id, version } }: { item: Case }): VNode {
       kind="danger"
       draft={`case/${id}`}
       explain={explain}
-      onSubmit={({ optional }) => decide(decision, optional("note"))}
+      onSubmit={(values) => decide(decision, values)}
     >
       <p>{help}</p>
+      <TextArea
+        name="noteForAuthor"
+        label={t.noteForAuthor}
+        rows={2}
+        maxLength={1_000}
+        optional
+      />
       <TextArea name="note" label={t.note} rows={2} maxLength={1_000} optional />
     </DialogButton>
   );

@@ -63,7 +63,9 @@ export function Activity({ figures }: { figures: Figures[] }): VNode | null {
   return (
     <>
       <Heading text={t.lastWeeks({ count: weeks.length })}>
-        <span class="text-body-secondary">{formatPeriod({ from, to }, dateLocale())}</span>
+        <span class="text-body-secondary">
+          {formatPeriod({ from, to }, dateLocale())}
+        </span>
       </Heading>
       <div class="chart-columns">
         {overdue.length > 0 && (

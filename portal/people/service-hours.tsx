@@ -46,10 +46,29 @@ function Details({ building, service }: { building: Building; service: Service }
   return (
     <section class="mt-4">
       <Heading text={t.title}>
-        <DialogButton title={t.change} submit={common.save} isEditing explain={explain} onSubmit={save}>
+        <DialogButton
+          title={t.change}
+          submit={common.save}
+          isEditing
+          explain={explain}
+          onSubmit={save}
+        >
           <HoursFields initial={week} />
-          <Select name="country" label={t.country} choices={[["", t.none], ...listCountries()]} initial={holidays?.country} optional />
-          <Field name="region" label={t.region} help={t.regionHelp} initial={holidays?.region} maxLength={6} optional />
+          <Select
+            name="country"
+            label={t.country}
+            choices={[["", t.none], ...listCountries()]}
+            initial={holidays?.country}
+            optional
+          />
+          <Field
+            name="region"
+            label={t.region}
+            help={t.regionHelp}
+            initial={holidays?.region}
+            maxLength={6}
+            optional
+          />
         </DialogButton>
       </Heading>
       <Card>
@@ -72,7 +91,9 @@ function Details({ building, service }: { building: Building; service: Service }
         days={service.days}
         maxDays={200}
         timeZone={building.timeZone}
-        save={(days) => api.patch("/buildings/{id}/service", { path, version, body: { days } })}
+        save={(days) =>
+          api.patch("/buildings/{id}/service", { path, version, body: { days } })
+        }
       />
     </section>
   );

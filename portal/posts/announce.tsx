@@ -54,11 +54,16 @@ function readAudience(
 
 async function publish(
   { buildingIds, unitIds }: Audience,
+  includesStaff: boolean,
   content: Input<"post", "/announcements">["body"],
 ): Promise<ResponseBody<"post", "/announcements">> {
   if (!unitIds) return api.post("/announcements", { body: { ...content, buildingIds } });
   const post = await api.post("/posts", {
-    body: { ...content, buildingId: buildingIds[0], audience: { type: "unit", unitIds } },
+    body: {
+      ...content,
+      buildingId: buildingIds[0],
+      audience: { type: "unit", unitIds, ...(includesStaff && { roles: ["staff"] }) },
+    },
   });
   return { posts: [post], refused: [] };
 }
@@ -100,7 +105,7 @@ export default function Announce(): VNode {
     if (audience.buildingIds.length === 0) throw new InputError(t.noBuilding);
     if (audience.unitIds?.length === 0) throw new InputError(t.noFlat);
     const lastDay = values.optional("lastDay");
-    const result = await publish(audience, {
+    const result = await publish(audience, values.has("caretakers"), {
       ...readPostText(values),
       kind: isManager && !audience.isEmergency ? "announcement" : "emergency",
       expiresAt: lastDay && new Date(`${lastDay}T23:59`).toISOString(),
@@ -145,7 +150,10 @@ export default function Announce(): VNode {
               <div class="mb-3" hidden={previewAudience.isEmergency}>
                 <CheckField name="some" label={t.someFlats} />
                 <div hidden={!previewAudience.unitIds}>
-                  <FlatPicker id={currentBuilding.id} />
+                  <FlatPicker
+                    id={currentBuilding.id}
+                    chosenIds={previewAudience.unitIds ?? []}
+                  />
                 </div>
               </div>
             )}

@@ -8,11 +8,18 @@ import { inBuilding } from "../shell/address.ts";
 import { CheckField } from "../ui/fields.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { isReachable, listAddressees } from "./recipients.ts";
-import { findSections } from "./sections.ts";
+import { coversWholeArea, findSections } from "./sections.ts";
+import { t as posts } from "./words.ts";
 
 const t = texts("audience");
 
-export const FlatPicker = ({ id }: { id: string }): VNode => (
+export const FlatPicker = ({
+  id,
+  chosenIds,
+}: {
+  id: string;
+  chosenIds: readonly string[];
+}): VNode => (
   <WhenLoaded query={useHouseholds(id)}>
     {({ items }) => (
       <fieldset class="mb-3">
@@ -29,11 +36,17 @@ export const FlatPicker = ({ id }: { id: string }): VNode => (
             </button>
           ))}
         </div>
-        <div class="flat-picker border rounded p-2">
+        <div class="flat-picker border rounded p-2 mb-2">
           {items.map(({ unitId, unitName }) => (
             <CheckField key={unitId} name="flat" value={unitId} label={unitName} />
           ))}
         </div>
+        {/* The browser applies a changed default only until the user has ticked or unticked the box. */}
+        <CheckField
+          name="caretakers"
+          label={posts.caretakersToo}
+          initial={coversWholeArea(items, chosenIds)}
+        />
       </fieldset>
     )}
   </WhenLoaded>

@@ -16,6 +16,7 @@ import { Card } from "../ui/page.tsx";
 import { announce } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
 import {
+  AllowButton,
   ContentBody,
   LoadEarlierButton,
   RemoveButton,
@@ -82,6 +83,12 @@ function Comment({
     comment.authorId === me.id,
     manages(me, comment.buildingId),
   ];
+  if (body === null)
+    return (
+      <article class="mb-3">
+        <ContentBody content={comment} sender="" files={[]} />
+      </article>
+    );
   return (
     <article class="d-flex gap-2 mb-3">
       <Avatar name={comment.authorName} userId={comment.authorId} isSmall />
@@ -95,39 +102,41 @@ function Comment({
           </span>
         </div>
         <ContentBody content={comment} sender={comment.authorName} files={files} />
-        {body !== null && comment.status !== "removed" && (
-          <div class="d-flex flex-wrap gap-2">
-            {isOwn && (
-              <DialogButton
-                title={common.edit}
-                submit={common.save}
-                isEditing
-                class={SUBTLE_BUTTON_CLASS}
-                draft={`comment/${id}/edit`}
-                explain={explain}
-                onSubmit={({ text }) =>
-                  patchChanges("/comments/{id}", {
-                    stored: comment,
-                    path: { id },
-                    body: { body: text("body") },
-                  })
-                }
-              >
-                <TextArea
-                  name="body"
-                  label={t.text}
-                  initial={body}
-                  maxLength={MAX_COMMENT_LENGTH}
-                />
-              </DialogButton>
-            )}
-            {isOwn || isManager ? (
-              <RemoveButton kind="comments" id={id} />
-            ) : (
-              <ReportButton kind="comments" id={id} />
-            )}
-          </div>
-        )}
+
+        <div class="d-flex flex-wrap gap-2">
+          {isOwn && (
+            <DialogButton
+              title={common.edit}
+              submit={common.save}
+              isEditing
+              class={SUBTLE_BUTTON_CLASS}
+              draft={`comment/${id}/edit`}
+              explain={explain}
+              onSubmit={({ text }) =>
+                patchChanges("/comments/{id}", {
+                  stored: comment,
+                  path: { id },
+                  body: { body: text("body") },
+                })
+              }
+            >
+              <TextArea
+                name="body"
+                label={t.text}
+                initial={body}
+                maxLength={MAX_COMMENT_LENGTH}
+              />
+            </DialogButton>
+          )}
+          {isManager && comment.review?.status === "rejected" && (
+            <AllowButton caseId={comment.review.caseId} />
+          )}
+          {isOwn || isManager ? (
+            <RemoveButton kind="comments" id={id} />
+          ) : (
+            <ReportButton kind="comments" id={id} />
+          )}
+        </div>
       </div>
     </article>
   );

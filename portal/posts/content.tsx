@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { api, type Flag, type Post } from "../api/api.ts";
 import { Gallery, type GalleryFile } from "../photos/gallery.tsx";
+import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Select, TextArea } from "../ui/fields.tsx";
 import { announce, showToast } from "../ui/toast.tsx";
@@ -19,37 +20,54 @@ export const SUBTLE_BUTTON_CLASS =
  * the managers still see the text below that note.
  */
 export const ContentBody = ({
-  content: { body, status, language, createdAt },
+  content: { body, status, language, createdAt, review },
   sender,
   files,
   size = "thumbnail",
+  mayDeleteFiles,
 }: {
-  content: Pick<Post, "body" | "status" | "language" | "createdAt">;
+  content: Pick<Post, "body" | "status" | "language" | "createdAt" | "review">;
   sender: string;
   files: GalleryFile[];
   /** The CSS class that sets the size of the pictures. */
   size?: string;
+  mayDeleteFiles?: boolean;
 }): VNode => (
   <>
     {status !== "visible" && (
-      <div class="fst-italic text-body-secondary">{t[status]}</div>
+      <div class="fst-italic text-body-secondary">
+        {review ? t.review({ status: review.status }) : t[status]}
+      </div>
+    )}
+    {review?.noteForAuthor && (
+      <p class="prose alert alert-warning my-2">
+        {t.moderatorNote({ note: review.noteForAuthor })}
+      </p>
     )}
     {body && (
       <div class="prose" lang={language}>
         {body}
       </div>
     )}
-    <Gallery files={files} size={size} origin={{ sender, at: createdAt }} />
+    <Gallery
+      files={files}
+      size={size}
+      origin={{ sender, at: createdAt }}
+      renderCaption={(file) =>
+        mayDeleteFiles && <RemoveButton kind="files" id={file.id} title={t.removeFile} />
+      }
+    />
   </>
 );
 
 export const RemoveButton = (props: {
-  kind: ContentKind;
+  kind: ContentKind | "files";
   id: string;
+  title?: string;
   onDone?: () => void;
 }): VNode => (
   <DialogButton
-    title={common.remove}
+    title={props.title ?? common.remove}
     class={SUBTLE_BUTTON_CLASS}
     kind="danger"
     explain={explain}
@@ -61,6 +79,17 @@ export const RemoveButton = (props: {
   >
     <p>{t.forGood}</p>
   </DialogButton>
+);
+
+/** Lets a manager show a text again that a moderator has hidden. */
+export const AllowButton = ({ caseId }: { caseId: string }): VNode => (
+  <ActionButton
+    class="btn-sm"
+    explain={explain}
+    onClick={() => api.post("/moderation/cases/{id}/undo", { path: { id: caseId } })}
+  >
+    {t.allow}
+  </ActionButton>
 );
 
 export const ReportButton = ({ kind, id }: { kind: ContentKind; id: string }): VNode => (
@@ -75,7 +104,11 @@ export const ReportButton = ({ kind, id }: { kind: ContentKind; id: string }): V
       showToast(t.reported);
     }}
   >
-    <Select name="reason" label={t.why} choices={Object.entries(reasons)} />
+    <Select
+      name="reason"
+      label={t.why}
+      choices={[["", t.choose], ...Object.entries(reasons)]}
+    />
     <TextArea name="note" label={t.note} rows={2} maxLength={1_000} optional />
   </DialogButton>
 );

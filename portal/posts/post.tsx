@@ -8,21 +8,25 @@ import { ReportOffer } from "../danger/offer.tsx";
 import { formatDateTime } from "../language/format.ts";
 import { MarkAsRead } from "../notifications/mark-as-read.ts";
 import { Avatar } from "../photos/avatar.tsx";
+import { PhotoDescriptions } from "../photos/descriptions.tsx";
+import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Badge, Card, Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { Comments } from "./comments.tsx";
 import {
+  AllowButton,
   ContentBody,
   RemoveButton,
   ReportButton,
   SUBTLE_BUTTON_CLASS,
 } from "./content.tsx";
 import { PostFields, readPostText } from "./fields.tsx";
-import { useFiles } from "./files.ts";
+import { uploadPhotos, useFiles } from "./files.ts";
 import { PostTags } from "./marks.tsx";
 import { explain, t } from "./words.ts";
 
@@ -60,6 +64,7 @@ function PostDetails({ post }: { post: Post }): VNode {
     post.audience.type === "unit" &&
       post.audience.unitIds.length > 0 &&
       t.forFlats({ count: post.audience.unitIds.length }),
+    post.audience.roles.includes("staff") && t.caretakersToo,
     readCount && t.readBy({ people: readCount }),
   ];
   return (
@@ -83,6 +88,7 @@ function PostDetails({ post }: { post: Post }): VNode {
           sender={authorName}
           files={getFiles(post)}
           size="post-photo"
+          mayDeleteFiles={post.authorId === me.id || manages(me, post.buildingId)}
         />
         {building && post.body !== null && status !== "removed" && (
           <Actions post={post} />
@@ -105,24 +111,9 @@ function Actions({ post }: { post: Post }): VNode {
       : api.put("/posts/{id}/pin", { path, body: {} });
   return (
     <div class="d-flex flex-wrap gap-2 mt-2">
-      {isOwn && (
-        <DialogButton
-          title={common.edit}
-          submit={common.save}
-          isEditing
-          class={SUBTLE_BUTTON_CLASS}
-          draft={`post/${id}/edit`}
-          explain={explain}
-          onSubmit={(values) =>
-            patchChanges("/posts/{id}", {
-              stored: post,
-              path,
-              body: readPostText(values),
-            })
-          }
-        >
-          <PostFields post={post} />
-        </DialogButton>
+      {isOwn && <EditButton post={post} />}
+      {isManager && post.review?.status === "rejected" && (
+        <AllowButton caseId={post.review.caseId} />
       )}
       {isManager && status === "visible" && !post.expired && (
         <ActionButton class={SUBTLE_BUTTON_CLASS} onClick={togglePin} explain={explain}>
@@ -150,5 +141,33 @@ function Actions({ post }: { post: Post }): VNode {
       )}
       {!isOwn && !isManager && <ReportButton kind="posts" id={id} />}
     </div>
+  );
+}
+
+function EditButton({ post }: { post: Post }): VNode {
+  const draft = `post/${post.id}/edit`;
+  const photos = usePhotos(draft);
+  async function save(values: FormValues): Promise<void> {
+    await patchChanges("/posts/{id}", {
+      stored: post,
+      path: { id: post.id },
+      body: { ...readPostText(values), fileIds: await uploadPhotos(photos, values) },
+    });
+    photos.remove(photos.files);
+  }
+  return (
+    <DialogButton
+      title={common.edit}
+      submit={common.save}
+      isEditing
+      class={SUBTLE_BUTTON_CLASS}
+      draft={draft}
+      explain={explain}
+      onSubmit={save}
+    >
+      <PostFields post={post} />
+      <PhotoPicker photos={photos} />
+      <PhotoDescriptions photos={photos} />
+    </DialogButton>
   );
 }

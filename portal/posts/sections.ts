@@ -20,3 +20,22 @@ export function findSections<
   }
   return [...sections].filter(([, { length }]) => length > 1 && length < flats.length);
 }
+
+/** Returns whether the chosen flats include all flats of a staircase or floor that has more than one flat. */
+export function coversWholeArea(
+  flats: readonly {
+    unitId: string;
+    unitName: string;
+    staircase?: string | null;
+    floor: number | null;
+  }[],
+  chosenIds: readonly string[],
+): boolean {
+  const chosen = new Set(chosenIds);
+  const floors = [...new Set(flats.flatMap(({ floor }) => floor ?? []))].map((floor) =>
+    flats.filter((flat) => flat.floor === floor),
+  );
+  return [flats, ...floors, ...findSections(flats).map(([, section]) => section)].some(
+    (area) => area.length > 1 && area.every(({ unitId }) => chosen.has(unitId)),
+  );
+}

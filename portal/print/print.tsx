@@ -51,7 +51,10 @@ export const RelativeTime = ({ at }: { at: string }): VNode => (
   <>
     <span class="d-print-none">{formatTimeAgo(at)}</span>
     <span class="d-none d-print-inline">
-      {new Date(at).toLocaleString(dateLocale(), { dateStyle: "short", timeStyle: "short" })}
+      {new Date(at).toLocaleString(dateLocale(), {
+        dateStyle: "short",
+        timeStyle: "short",
+      })}
     </span>
   </>
 );

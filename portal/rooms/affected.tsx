@@ -29,7 +29,11 @@ export function useAffectedBookings(room: Resource | undefined): {
       throw error;
     },
     question: bookings && (
-      <Question bookings={bookings} timeZone={room?.timeZone} onOutdated={() => setBookings(undefined)} />
+      <Question
+        bookings={bookings}
+        timeZone={room?.timeZone}
+        onOutdated={() => setBookings(undefined)}
+      />
     ),
   };
 }
@@ -54,7 +58,10 @@ function Question(props: {
       onOutdated();
     };
   }, []);
-  const choices = { keep: t.keepThem, cancel: t.cancelThem({ hasFees: installed.billing }) };
+  const choices = {
+    keep: t.keepThem,
+    cancel: t.cancelThem({ hasFees: installed.billing }),
+  };
   return (
     <fieldset ref={ref} tabIndex={-1}>
       <legend class="h6">{t.affected({ count: bookings.length })}</legend>
@@ -78,7 +85,14 @@ function Question(props: {
           onChange={() => setCancelling(value === "cancel")}
         />
       ))}
-      <TextArea name="reason" label={t.reason} help={t.holdersTold} rows={2} maxLength={500} optional={!isCancelling} />
+      <TextArea
+        name="reason"
+        label={t.reason}
+        help={t.holdersTold}
+        rows={2}
+        maxLength={500}
+        optional={!isCancelling}
+      />
     </fieldset>
   );
 }

@@ -75,7 +75,14 @@ export default function BookingPage({ id }: { id: string }): VNode {
                     : null,
                 ],
                 [t.reason, booking.reasonText],
-                [t.series, booking.seriesId && <a key="series" href={`/app/booking-series/${booking.seriesId}`}>{t.allDates}</a>],
+                [
+                  t.series,
+                  booking.seriesId && (
+                    <a key="series" href={`/app/booking-series/${booking.seriesId}`}>
+                      {t.allDates}
+                    </a>
+                  ),
+                ],
               ]}
             />
             {isPaid && <p class="alert alert-info mt-3 mb-0">{paymentTexts.paidHelp}</p>}

@@ -48,20 +48,22 @@ export default function Bookings(): VNode {
           ]}
         />
       </div>
-{(waitingEntries.length === 0 || bookings.data?.length !== 0) && (<PagedList query={bookings} empty={t.noBookings}>
-        {(items) => <BookingRows bookings={items} />}
-      </PagedList>)}
+      {(waitingEntries.length === 0 || bookings.data?.length !== 0) && (
+        <PagedList query={bookings} empty={t.noBookings}>
+          {(items) => <BookingRows bookings={items} />}
+        </PagedList>
+      )}
       <Rows>
         {waitingEntries.map((entry) => (
-            <Row
-              key={entry.id}
-              href={`/app/waiting/${entry.id}`}
-              title={entry.resourceName}
-              aside={<Badge tone="info">{waitingStatuses[entry.status]}</Badge>}
-            >
-              {formatTimeRange(entry, timeZone)}
-            </Row>
-          ))}
+          <Row
+            key={entry.id}
+            href={`/app/waiting/${entry.id}`}
+            title={entry.resourceName}
+            aside={<Badge tone="info">{waitingStatuses[entry.status]}</Badge>}
+          >
+            {formatTimeRange(entry, timeZone)}
+          </Row>
+        ))}
       </Rows>
     </Page>
   );

@@ -26,8 +26,10 @@ export function listClosures(days: readonly SpecialDay[], today: string): Closur
   return closures;
 }
 
-export const removeClosure = (days: readonly SpecialDay[], { from, to }: Period): SpecialDay[] =>
-  days.filter(({ date, yearly }) => yearly || date < from || date > to);
+export const removeClosure = (
+  days: readonly SpecialDay[],
+  { from, to }: Period,
+): SpecialDay[] => days.filter(({ date, yearly }) => yearly || date < from || date > to);
 
 /** Adds a closure. The oldest past days are dropped if the list would otherwise have more than `maxDays` entries. */
 export function addClosure(
@@ -40,5 +42,8 @@ export function addClosure(
     newDays.push({ date, hours: [], ...(note && { note }) });
   return newDays
     .toSorted(byDate)
-    .filter(({ date, yearly }, index) => yearly || date >= today || index >= newDays.length - maxDays);
+    .filter(
+      ({ date, yearly }, index) =>
+        yearly || date >= today || index >= newDays.length - maxDays,
+    );
 }

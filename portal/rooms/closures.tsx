@@ -10,7 +10,12 @@ import { Row, Rows } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { announce } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
-import { addClosure, listClosures, removeClosure, type SpecialDay } from "./closed-days.ts";
+import {
+  addClosure,
+  listClosures,
+  removeClosure,
+  type SpecialDay,
+} from "./closed-days.ts";
 import { getToday } from "./days.ts";
 import { explain, t } from "./words.ts";
 
@@ -41,7 +46,11 @@ export function Closures({ days, maxDays, timeZone, save, children }: Props): VN
       title={`${t.closed}: ${formatPeriod(closure, dateLocale())}`}
       aside={
         save && (
-          <ActionButton class="btn-sm" explain={explain} onClick={() => save(removeClosure(days, closure))}>
+          <ActionButton
+            class="btn-sm"
+            explain={explain}
+            onClick={() => save(removeClosure(days, closure))}
+          >
             {t.openAgain}
           </ActionButton>
         )

@@ -84,7 +84,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
           body: {
             ...rules,
             status: has("closed") ? "inactive" : "active",
-...readAnswer(values),
+            ...readAnswer(values),
           },
         }).then(() => ({ ...existingRoom, ...rules }) as Resource)
       : api.post("/buildings/{id}/resources", {
@@ -118,7 +118,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
           label={t.description}
           initial={room?.description}
           rows={2}
- maxLength={2_000}
+          maxLength={2_000}
           optional
         />
         <PictureField storedUrl={room?.pictureUrl} change={picture} onChange={setPicture}>
@@ -155,7 +155,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
           />
         </div>
         <HoursFields initial={room?.openingHours} />
-{installed.billing && <RefundFields initial={room?.cancellation} />}
+        {installed.billing && <RefundFields initial={room?.cancellation} />}
         <div class="mb-3">
           <CheckField
             name="needsApproval"
@@ -170,7 +170,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
             />
           )}
         </div>
-{question}
+        {question}
       </Form>
     </Card>
   );

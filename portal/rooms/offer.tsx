@@ -12,7 +12,10 @@ import { explain, t } from "./words.ts";
 export function AcceptButton({ id }: { id: string }): VNode {
   const { route } = useLocation();
   async function accept(): Promise<void> {
-    route(getNewBookingPath(await api.post("/waiting/{id}/accept", { path: { id } })), true);
+    route(
+      getNewBookingPath(await api.post("/waiting/{id}/accept", { path: { id } })),
+      true,
+    );
   }
   return (
     <ActionButton kind="primary" explain={explain} onClick={accept}>

@@ -20,8 +20,20 @@ export const RefundFields = ({
     <p class="form-text">{t.termsHelp}</p>
     {[...initial, undefined].slice(0, MAX_ROWS).map((tier, row) => (
       <div key={row} class="row row-cols-2 align-items-end">
-        <NumberField name="hoursBefore" label={t.hoursBefore} max={2_160} initial={tier?.hoursBefore} optional />
-        <NumberField name="refundPercent" label={t.refundPercent} max={100} initial={tier?.refundPercent} optional />
+        <NumberField
+          name="hoursBefore"
+          label={t.hoursBefore}
+          max={2_160}
+          initial={tier?.hoursBefore}
+          optional
+        />
+        <NumberField
+          name="refundPercent"
+          label={t.refundPercent}
+          max={100}
+          initial={tier?.refundPercent}
+          optional
+        />
       </div>
     ))}
   </fieldset>

@@ -3,14 +3,14 @@ import { api, type Resource } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { Cover } from "../photos/cover.tsx";
 import { manages, usePerson } from "../shell/person.ts";
+import type { FormValues } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { readAnswer, useAffectedBookings } from "./affected.tsx";
 import { Calendar } from "./calendar.tsx";
-import { Closures } from "./closures.tsx";
 import type { SpecialDay } from "./closed-days.ts";
-import type { FormValues } from "../ui/form.tsx";
+import { Closures } from "./closures.tsx";
 import { describePrice } from "./parts.tsx";
 import { t } from "./words.ts";
 
@@ -51,7 +51,11 @@ function RoomClosures({ room }: { room: Resource }): VNode {
   const { ask, question } = useAffectedBookings(room);
   const save = (exceptions: SpecialDay[], values?: FormValues): Promise<unknown> =>
     api
-      .patch("/resources/{id}", { path: { id }, version, body: { exceptions, ...readAnswer(values) } })
+      .patch("/resources/{id}", {
+        path: { id },
+        version,
+        body: { exceptions, ...readAnswer(values) },
+      })
       .catch(ask);
   return (
     <Closures

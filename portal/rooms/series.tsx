@@ -20,12 +20,17 @@ export default function Series({ id }: { id: string }): VNode {
     ({ status, buildingId }) => status === "pending_approval" && manages(me, buildingId),
   );
   const nextBooking = bookings.find(
-    ({ status, from }) => RESERVED_STATUSES.includes(status) && Date.parse(from) > Date.now(),
+    ({ status, from }) =>
+      RESERVED_STATUSES.includes(status) && Date.parse(from) > Date.now(),
   );
   const actions = (
     <>
       {canApprove && (
-        <ActionButton kind="primary" explain={explain} onClick={() => api.post("/booking-series/{id}/approve", { path })}>
+        <ActionButton
+          kind="primary"
+          explain={explain}
+          onClick={() => api.post("/booking-series/{id}/approve", { path })}
+        >
           {t.approveAll}
         </ActionButton>
       )}
@@ -34,11 +39,16 @@ export default function Series({ id }: { id: string }): VNode {
           title={t.cancelAll}
           kind="danger"
           onSubmit={({ optional }) =>
-            api.post("/booking-series/{id}/cancel", { path, body: { reason: optional("reason") } })
+            api.post("/booking-series/{id}/cancel", {
+              path,
+              body: { reason: optional("reason") },
+            })
           }
         >
           <p>{t.cancelAllHelp}</p>
-          {nextBooking.userId !== me.id && <TextArea name="reason" label={t.reason} rows={2} maxLength={500} />}
+          {nextBooking.userId !== me.id && (
+            <TextArea name="reason" label={t.reason} rows={2} maxLength={500} />
+          )}
         </DialogButton>
       )}
     </>

@@ -84,15 +84,22 @@ function SlotPicker({
     useAllPages("/bookings", {
       query: { resourceId, ...day, statuses: RESERVED_STATUSES },
     }).data ?? [];
-  const waitingEntries = useAllPages("/waiting", {}, { enabled: !movedBooking }).data ?? [];
+  const waitingEntries =
+    useAllPages("/waiting", {}, { enabled: !movedBooking }).data ?? [];
   const findOffer = (slot: Slot | undefined): Waiting | undefined =>
     waitingEntries.find(
       ({ status, from, to, ...entry }) =>
-        slot && !movedBooking && status === "offered" && entry.resourceId === resourceId && from < slot.to && to > slot.from,
+        slot &&
+        !movedBooking &&
+        status === "offered" &&
+        entry.resourceId === resourceId &&
+        from < slot.to &&
+        to > slot.from,
     );
   const allSlots = days[0]?.slots ?? [];
   const visibleSlots = allSlots.filter(
-    (slot) => isTaken(slot) || findOffer(slot) || [null, "too_short"].includes(slot.reason),
+    (slot) =>
+      isTaken(slot) || findOffer(slot) || [null, "too_short"].includes(slot.reason),
   );
   const [length, setLength] = useState(room.minSlots);
   const isOwn = (slot: Slot): boolean =>
@@ -118,7 +125,9 @@ function SlotPicker({
   function renderSlot(slot: Slot): VNode {
     const isOffered = Boolean(findOffer(slot));
     const state = isOffered || !isTaken(slot) ? "free" : isOwn(slot) ? "own" : "full";
-    const choice = isOffered ? [slot] : listConsecutiveSlots(days, slot.from, room, isExcluded);
+    const choice = isOffered
+      ? [slot]
+      : listConsecutiveSlots(days, slot.from, room, isExcluded);
     const places = room.capacity > 1 && slot.free > 0 && t.places({ count: slot.free });
     return (
       <button
@@ -140,7 +149,15 @@ function SlotPicker({
           {formatSlotTime(slot.from, timeZone)}
           {room.unit !== "hour" && ` – ${formatSlotTime(slot.to, timeZone)}`}
         </span>{" "}
-        <small>{isOffered ? t.keptForYou : isOwn(slot) ? t.yours : state === "full" ? t.taken : places}</small>
+        <small>
+          {isOffered
+            ? t.keptForYou
+            : isOwn(slot)
+              ? t.yours
+              : state === "full"
+                ? t.taken
+                : places}
+        </small>
       </button>
     );
   }
@@ -179,7 +196,9 @@ function SlotPicker({
               choices={selectableSlots.map(toEndChoice).slice(room.minSlots - 1)}
             />
           )}
-          {offer ? <Offer offer={offer} room={room} /> : movedBooking ? (
+          {offer ? (
+            <Offer offer={offer} room={room} />
+          ) : movedBooking ? (
             <ConfirmMove room={room} slots={selectedSlots} booking={movedBooking} />
           ) : (
             <ConfirmBooking {...props} slots={selectedSlots} bookerState={bookerState} />

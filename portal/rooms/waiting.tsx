@@ -2,10 +2,10 @@ import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { formatDateTime } from "../language/format.ts";
+import { MarkAsRead } from "../notifications/mark-as-read.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, FactList, Page } from "../ui/page.tsx";
-import { MarkAsRead } from "../notifications/mark-as-read.ts";
 import { AcceptButton } from "./offer.tsx";
 import { formatTimeRange, useTimeZone } from "./parts.tsx";
 import { t, waitingStatuses } from "./words.ts";
@@ -19,7 +19,7 @@ export default function WaitingListEntry({ id }: { id: string }): VNode {
       <WhenLoaded query={entryQuery}>
         {(entry) => (
           <Card>
-<MarkAsRead type="waiting" ids={[id]} />
+            <MarkAsRead type="waiting" ids={[id]} />
             <FactList
               facts={[
                 [t.status, waitingStatuses[entry.status]],

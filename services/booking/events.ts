@@ -200,7 +200,15 @@ export function publishKept(
   const span = { startsAt: from.toISOString(), endsAt: to.toISOString() };
   tx.publish(
     "booking.kept",
-    { ...toBookingFields(booking), userId, ...span, status, reason, actorId, isBulk: true },
+    {
+      ...toBookingFields(booking),
+      userId,
+      ...span,
+      status,
+      reason,
+      actorId,
+      isBulk: true,
+    },
     { aggregateId: _id },
   );
 }

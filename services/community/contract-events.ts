@@ -68,9 +68,11 @@ const statusChangeFields = {
   /** The author of the text, or null if the author has deleted their account. */
   authorId: nullable(Id),
   from: ContentStatusSchema,
+  /** If a moderator rejects a text that is hidden already, both `from` and `to` are `hidden`. */
   to: ContentStatusSchema,
   /** Who changed the status: a user's id, or `system:flags` or `system:ai` if the text was hidden automatically. */
   actorId: Type.String(),
+  noteForAuthor: Type.Optional(Type.String()),
   revision,
   version,
 };
@@ -84,6 +86,9 @@ const postErasure = {
 const commentErasure = {
   personal: { of: "authorId" as const, blank: { body: "", mentions: [] } },
 };
+const noteErasure = {
+  personal: { of: "authorId" as const, blank: { noteForAuthor: "" } },
+};
 
 export const events = {
   "post.created": event(postFields, postErasure),
@@ -91,14 +96,17 @@ export const events = {
   "post.status_changed": event(
     { ...postIds, kind: PostKindSchema, title: Type.String(), ...statusChangeFields },
     {
-      personal: { of: "authorId", blank: { title: "" } },
+      personal: { of: "authorId", blank: { title: "", noteForAuthor: "" } },
     },
   ),
   /** Published when a post expires. The post leaves the feed and the search, but can still be opened by its id. */
   "post.expired": event({ ...postIds, version }),
   "comment.created": event(commentFields, commentErasure),
   "comment.updated": event(commentFields, commentErasure),
-  "comment.status_changed": event({ commentId: Id, ...postIds, ...statusChangeFields }),
+  "comment.status_changed": event(
+    { commentId: Id, ...postIds, ...statusChangeFields },
+    noteErasure,
+  ),
   "message.sent": event(
     {
       messageId: Id,
@@ -110,12 +118,15 @@ export const events = {
     },
     { personal: { of: "senderId", blank: { body: "" }, confidential: true } },
   ),
-  "message.status_changed": event({
-    messageId: Id,
-    conversationId: Id,
-    buildingId: Id,
-    ...statusChangeFields,
-  }),
+  "message.status_changed": event(
+    {
+      messageId: Id,
+      conversationId: Id,
+      buildingId: Id,
+      ...statusChangeFields,
+    },
+    noteErasure,
+  ),
   "content.flagged": event({
     contentType: ContentTypeSchema,
     contentId: Id,

@@ -90,6 +90,7 @@ export const community = defineContract({
       receivedMessages: Type.Array(MessageSchema),
       conversations: Type.Array(ConversationSchema),
       flags: Type.Array(FlagSchema),
+      moderatorNotes: Type.Array(Type.Object({ contentId: Id, note: Type.String() })),
       blocks: Type.Array(BlockSchema),
       files: Type.Array(
         Type.Object({ ...FilesSchema.items.properties, url: ExportedFileUrl }),

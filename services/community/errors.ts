@@ -119,6 +119,15 @@ export const AlreadyFlaggedError = conflict(
   "ALREADY_FLAGGED",
   "You have already reported this. A moderator will check it.",
 );
+export const CaseNotUndoableError = conflict(
+  "CASE_NOT_UNDOABLE",
+  "Only the decision to hide a text can be undone, and only while the text is hidden and has no newer case.",
+);
+export const PostFilesFullError = invalid(
+  "POST_FILES_FULL",
+  (limit: number) => `A post can have at most ${limit} files. Delete one first.`,
+  at("/fileIds", "has too many files"),
+);
 export const CaseDecidedError = conflict(
   "CASE_DECIDED",
   (status: string) => `This case has already been decided: ${status}.`,

@@ -125,6 +125,7 @@ export function publishStatus(
   before: ContentDoc,
   after: ContentDoc,
   actorId: string,
+  noteForAuthor?: string,
 ): void {
   const { buildingId, authorId, revision, version } = after;
   const statusChange = {
@@ -133,6 +134,7 @@ export function publishStatus(
     from: before.status,
     to: after.status,
     actorId,
+    ...(noteForAuthor && { noteForAuthor }),
     revision,
     version,
   };

@@ -113,6 +113,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
     ]),
     cases(db).createIndexes([
       { key: { contentId: 1 } },
+      { key: { authorId: 1 }, sparse: true },
       { key: { open: 1 }, ...unique },
       { key: { buildingId: 1, status: 1, _id: -1 } },
       { key: { buildingId: 1, _id: -1 } },

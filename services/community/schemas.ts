@@ -61,6 +61,15 @@ const textFields = {
   }),
   editedAt: nullable(Time),
   status: ContentStatusSchema,
+  review: Type.Optional(
+    Type.Object(
+      { caseId: Id, status: CaseStatusSchema, noteForAuthor: nullable(Type.String()) },
+      {
+        description:
+          "The newest moderation case of a hidden text: `pending` until a manager decides, and then `rejected`. Only in `GET /posts/{id}` and in lists of comments, for the author and the managers.",
+      },
+    ),
+  ),
 };
 
 export const PostSchema = Type.Object({
@@ -168,6 +177,7 @@ export const CaseSchema = Type.Object({
   }),
   decidedBy: nullable(Type.String()),
   note: nullable(Type.String()),
+  noteForAuthor: Type.Optional(Type.String()),
 });
 export const CaseInQueueSchema = Type.Object({
   ...CaseSchema.properties,

@@ -10,12 +10,12 @@ export const contentStates = stateMachine(["visible"], {
 
 /**
  * The statuses of a moderation case. `approved` makes the content visible, `rejected` hides it, and `removed` removes
- * it for good.
+ * it for good. A manager can undo a rejection.
  */
 export const caseStates = stateMachine(["pending"], {
   pending: ["approved", "rejected", "removed"],
   approved: [],
-  rejected: [],
+  rejected: ["approved"],
   removed: [],
 });
 
@@ -25,7 +25,7 @@ export const caseStates = stateMachine(["pending"], {
  */
 export const flagStates = stateMachine(["open"], {
   open: ["upheld", "dismissed", "lapsed"],
-  upheld: [],
+  upheld: ["dismissed"],
   dismissed: [],
   lapsed: [],
 });

@@ -86,7 +86,8 @@ export async function handleAffected(
     .toArray();
   const affectedBookings = filterAffected(futureBookings, before, after);
   if (affected === "keep") {
-    for (const booking of affectedBookings) publishKept(tx, booking, reason ?? null, actorId);
+    for (const booking of affectedBookings)
+      publishKept(tx, booking, reason ?? null, actorId);
     return;
   }
   if (affectedBookings.length === 0) return;

@@ -5,6 +5,7 @@ import { viewBlock, viewConversation } from "../messages/conversations.ts";
 import { viewFlag } from "../moderation/moderation.ts";
 import {
   blocks,
+  cases,
   comments,
   conversations,
   files,
@@ -41,6 +42,7 @@ export const exportPerson = implement(
       ownReadReceipts,
       ownSilences,
       ownFiles,
+      casesWithNotes,
     ] = await Promise.all([
       posts(db).find(byAuthor, oldestFirst).toArray(),
       comments(db).find(byAuthor, oldestFirst).toArray(),
@@ -55,6 +57,7 @@ export const exportPerson = implement(
       readReceipts(db).find({ userId }, oldestFirst).toArray(),
       silences(db).find({ userId }, oldestFirst).toArray(),
       files(db).find({ ownerId: userId }, oldestFirst).toArray(),
+      cases(db).find(byAuthor, oldestFirst).toArray(),
     ]);
     const participantIds = ownConversations.flatMap(({ participants }) =>
       participants.map((participant) => participant.userId),
@@ -76,6 +79,10 @@ export const exportPerson = implement(
       receivedMessages: receivedMessages.map((doc) => viewMessage(doc, people, true)),
       conversations: ownConversations.map((doc) => viewConversation(doc, people, userId)),
       flags: ownFlags.map(viewFlag),
+      moderatorNotes: casesWithNotes.map(({ contentId, noteForAuthor = "" }) => ({
+        contentId,
+        note: noteForAuthor,
+      })),
       blocks: ownBlocks.map((doc) => viewBlock(doc, people)),
       files: ownFiles.map((file) => ({
         ...toAttachedFile(file),

@@ -22,11 +22,12 @@ export const FilesSchema = Type.Array(
       "The attached files. To display them, request links with `POST /file-links`.",
   },
 );
-/** The `fileIds` parameter of the actions that create a post, comment or message. */
+export const MAX_FILES_PER_TEXT = 10;
+/** The `fileIds` parameter of the actions that create a post, comment or message, or edit a post. */
 export const FileIds = Type.Optional(
   Type.Array(Id, {
     minItems: 1,
-    maxItems: 10,
+    maxItems: MAX_FILES_PER_TEXT,
     uniqueItems: true,
     description:
       "The ids of the files to attach. Upload each file with `POST /files` first.",

@@ -55,9 +55,10 @@ export async function saveStatusChange(
   before: ContentDoc,
   after: ContentDoc,
   actorId: string,
+  noteForAuthor?: string,
 ): Promise<void> {
   await saveContent(tx, contentType, after);
-  publishStatus(tx, contentType, before, after, actorId);
+  publishStatus(tx, contentType, before, after, actorId, noteForAuthor);
   if (contentType === "comment" && after.status !== "visible")
     await clearPostSummary(tx, after as CommentDoc);
 }

@@ -2,7 +2,7 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
-import { byId, command, creation, Id, oneOf, text } from "#shared/fields";
+import { byId, command, creation, described, Id, oneOf, text } from "#shared/fields";
 import {
   CaseInQueueSchema,
   CaseSchema,
@@ -57,9 +57,20 @@ export const moderationActions = {
     params: {
       id: Id,
       decision: oneOf("approved", "rejected", "removed"),
-      note: Type.Optional(text(1_000)),
+      note: Type.Optional(described(text(1_000), "A note that only managers read.")),
+      noteForAuthor: Type.Optional(
+        described(text(1_000), "Tells the author why the text is hidden or removed."),
+      ),
     },
     result: CaseSchema,
     rest: command("/moderation/cases/{id}/decision"),
+  }),
+  undoRejection: action({
+    summary:
+      "Undo the decision `rejected`: the content is shown again, and the case becomes `approved`",
+    access: "manager",
+    params: byId,
+    result: CaseSchema,
+    rest: command("/moderation/cases/{id}/undo"),
   }),
 };

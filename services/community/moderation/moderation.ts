@@ -9,7 +9,7 @@ import { viewOf } from "#shared/view";
 import { CaseDecidedError } from "../errors.ts";
 import type { ContentDoc, ContentStatus, ContentType, PostDoc } from "../model.ts";
 import { CaseSchema, FlagSchema } from "../schemas.ts";
-import { caseStates, type flagStates } from "../states.ts";
+import type { caseStates, flagStates } from "../states.ts";
 
 export type FlagReason =
   | "spam"
@@ -51,7 +51,11 @@ export interface CaseDoc extends ResourceDoc, ContentRef {
   score: number;
   reasons: string[];
   decidedBy: string | null;
+  /** The moderator's note for the other managers. */
   note: string | null;
+  noteForAuthor?: string;
+  /** The user who may read `noteForAuthor`. Both fields are erased when this user deletes their account. */
+  authorId?: string;
   /**
    * The files that the sender has deleted from the reported message. They are kept so that moderators can see them
    * until the case is decided.
@@ -176,8 +180,7 @@ export function decide(
   decider: { actorId: string; note?: string | undefined },
   now: Date,
 ): CaseDoc {
-  if (!caseStates.steps[storedCase.status].includes(decision))
-    throw new CaseDecidedError(storedCase.status);
+  if (storedCase.status !== "pending") throw new CaseDecidedError(storedCase.status);
   const { open: _, ...rest } = storedCase;
   return revise(rest, now, {
     status: decision,

@@ -122,5 +122,6 @@ export async function erasePerson(tx: CommunityTx, userId: string): Promise<void
     { $set: { reporterId: null, note: null }, $unset: { open: "" } },
   );
   await cases(tx).updateMany({ decidedBy: userId }, { $set: { decidedBy: null } });
+  await cases(tx).updateMany(byAuthor, { $unset: { authorId: "", noteForAuthor: "" } });
   await blocks(tx).deleteMany({ $or: [{ blockerId: userId }, { blockedId: userId }] });
 }

@@ -40,7 +40,13 @@ const Mentions = Type.Optional(
 );
 const audienceFields = {
   roles: Type.Optional(
-    Type.Array(AudienceRoleSchema, { minItems: 1, maxItems: 4, uniqueItems: true }),
+    Type.Array(AudienceRoleSchema, {
+      minItems: 1,
+      maxItems: 4,
+      uniqueItems: true,
+      description:
+        "The roles that can read the post. With the type `unit` or `floor`, they read it as well as the units' residents.",
+    }),
   ),
   floors: Type.Optional(
     Type.Array(Type.Integer({ minimum: -20, maximum: 300 }), {
@@ -60,8 +66,8 @@ const audienceFields = {
   ),
 };
 /**
- * The `audience` parameter of a new post. Fields that the chosen `type` doesn't use are dropped, such as `roles` for
- * the type `unit`.
+ * The `audience` parameter of a new post. Fields that the chosen `type` doesn't use are dropped, such as `unitIds` for
+ * the type `role`.
  */
 const AudienceParams = Type.Object(
   {
@@ -184,13 +190,15 @@ export const postActions = {
     rest: { method: "GET", path: "/posts/{id}" },
   }),
   updatePost: action({
-    summary: "Edit one of the caller's posts; the earlier text is kept",
+    summary:
+      "Edit one of the caller's posts, or add files to it; the earlier text is kept",
     access: "user",
     params: {
       id: Id,
       title: Type.Optional(Title),
       body: Type.Optional(Body),
       mentions: Mentions,
+      fileIds: FileIds,
       everywhere: Type.Optional(
         Type.Boolean({
           description:

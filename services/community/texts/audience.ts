@@ -54,14 +54,14 @@ export function parseAudience(
       ...(sections.length > 0 && { sections }),
     };
     // `unitIds` is filled in later, when the residency service has been asked for the matching units.
-    return { type: "unit", unitIds: [], roles: [], ...location };
+    return { type: "unit", unitIds: [], roles, ...location };
   }
   if (type === "unit" && unitIds.length === 0) throw new AudienceUnnamedError("unitIds");
   if (type === "role" && roles.length === 0) throw new AudienceUnnamedError("roles");
   return {
     type,
     unitIds: type === "unit" ? unitIds : [],
-    roles: type === "role" ? roles : [],
+    roles: type === "building" ? [] : roles,
   };
 }
 
@@ -124,7 +124,7 @@ type VisibilityFields = Pick<
 /**
  * Returns whether a viewer may see a post. Managers see all posts of their building, and authors see their own while
  * they belong to the building. Other people see a post if it is addressed to them and not hidden. A post to a unit is
- * addressed to the residents who already lived there when the post was published.
+ * addressed to the residents who already lived there when the post was published, and to the roles that it names.
  */
 export function canSee(
   {
@@ -141,9 +141,10 @@ export function canSee(
   if (status === "hidden") return false;
   if (post.public && unverifiedBuildingIds.includes(buildingId)) return true;
   if (audience.type === "building") return can(actor, "community", buildingId);
-  if (audience.type === "unit")
-    return hasLivedIn(homes, audience.unitIds, post.publishedAt);
-  return audience.roles.some((role) => roles.includes(role));
+  return (
+    audience.roles.some((role) => roles.includes(role)) ||
+    hasLivedIn(homes, audience.unitIds, post.publishedAt)
+  );
 }
 
 /**

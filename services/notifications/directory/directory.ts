@@ -257,13 +257,9 @@ export async function findAudience(
   { type, unitIds, roles }: Audience,
   addressedAt: Date,
 ): Promise<string[]> {
-  if (type === "unit") {
-    const unitFilter = {
-      unitId: { $in: unitIds },
-      since: { $not: { $gt: addressedAt } },
-    };
-    return [...new Set(await findVerifiedResidents(tx, buildingId, unitFilter))];
-  }
+  const unitFilter = { unitId: { $in: unitIds }, since: { $not: { $gt: addressedAt } } };
+  const unitResidentIds =
+    type === "unit" ? await findVerifiedResidents(tx, buildingId, unitFilter) : [];
   const audienceRoles: readonly string[] = type === "building" ? RIGHTS.community : roles;
   const roleHolderIds = await findRoleHolders(tx, buildingId, audienceRoles);
   const residentIds = audienceRoles.includes("resident")
@@ -272,5 +268,7 @@ export async function findAudience(
   const managerIds = audienceRoles.includes(MANAGER)
     ? await findManagers(tx, buildingId)
     : [];
-  return [...new Set([...residentIds, ...roleHolderIds, ...managerIds])];
+  return [
+    ...new Set([...unitResidentIds, ...residentIds, ...roleHolderIds, ...managerIds]),
+  ];
 }

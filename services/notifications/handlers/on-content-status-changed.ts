@@ -5,6 +5,7 @@
 import type { Handle, HandlersOf } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { type Notice, notify } from "../planning/notify.ts";
+import type { ContentStatus } from "../templates/templates.ts";
 import { applyContentStatus, type ContentDoc } from "../withdrawal/hidden-content.ts";
 
 type StatusEventName =
@@ -19,12 +20,21 @@ interface StatusChange {
 
 const createStatusHandler =
   <K extends StatusEventName>(
-    parsePayload: (payload: PayloadOf<K>) => StatusChange,
+    parsePayload: (payload: PayloadOf<K>, status: ContentStatus) => StatusChange,
   ): Handle<K, "notifications"> =>
   async (event, tx) => {
-    const { authorId, actorId, to, version } =
-      event.payload as PayloadOf<StatusEventName>;
-    const { content, notice } = parsePayload(event.payload);
+    const {
+      authorId,
+      actorId,
+      to,
+      version,
+      noteForAuthor: note = null,
+    } = event.payload as PayloadOf<StatusEventName>;
+    const { content, notice } = parsePayload(event.payload, {
+      to,
+      isDecided: !actorId.startsWith("system:"),
+      note,
+    });
     const recheckJob = await applyContentStatus(tx, {
       ...content,
       visible: to === "visible",
@@ -36,28 +46,30 @@ const createStatusHandler =
   };
 
 export const onContentStatusChanged = {
-  "post.status_changed": createStatusHandler(({ postId, title, to }) => ({
+  "post.status_changed": createStatusHandler(({ postId, title }, status) => ({
     content: { _id: postId, type: "post" },
     notice: {
       template: "post_status_changed",
-      variables: { title, to },
+      variables: { title, ...status },
       subject: { type: "post", id: postId },
     },
   })),
-  "comment.status_changed": createStatusHandler(({ commentId, postId, to }) => ({
+  "comment.status_changed": createStatusHandler(({ commentId, postId }, status) => ({
     content: { _id: commentId, type: "comment" },
     notice: {
       template: "comment_status_changed",
-      variables: { to },
+      variables: status,
       subject: { type: "post", id: postId },
     },
   })),
-  "message.status_changed": createStatusHandler(({ messageId, conversationId, to }) => ({
-    content: { _id: messageId, type: "message" },
-    notice: {
-      template: "message_status_changed",
-      variables: { to },
-      subject: { type: "conversation", id: conversationId },
-    },
-  })),
+  "message.status_changed": createStatusHandler(
+    ({ messageId, conversationId }, status) => ({
+      content: { _id: messageId, type: "message" },
+      notice: {
+        template: "message_status_changed",
+        variables: status,
+        subject: { type: "conversation", id: conversationId },
+      },
+    }),
+  ),
 } satisfies HandlersOf<"notifications">;

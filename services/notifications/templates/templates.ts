@@ -13,6 +13,9 @@ import { type TicketName, VISIT_TEMPLATES, type VisitVariables } from "./visits.
 
 export type { TemplateText } from "./template.ts";
 
+/** The new status of a post, comment or message. `isDecided` is false if it was hidden automatically. */
+export type ContentStatus = { to: string; isDecided: boolean; note: string | null };
+
 /**
  * The variables of each template. A person's `name` is null if they have deleted their account. Notifications that
  * earlier releases stored may lack some variables.
@@ -151,12 +154,12 @@ export interface TemplateVariables
     isNew: boolean;
   };
   post_created: { title: string; text: string };
-  post_status_changed: { title: string; to: string };
+  post_status_changed: ContentStatus & { title: string };
   comment_created: { name: string | null; title: string; text: string };
-  comment_status_changed: { to: string };
+  comment_status_changed: ContentStatus;
   mention_created: { name: string | null; title: string };
   message_sent: { name: string | null; text: string };
-  message_status_changed: { to: string };
+  message_status_changed: ContentStatus;
   silenced: { until: string; reason: string; timeZone: string };
   moderation_case_created: { contentType: string; source: string };
   booking_created: Slot & { status: string; price?: Money; payBy?: string };

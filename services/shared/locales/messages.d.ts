@@ -251,8 +251,8 @@ export type Messages = {
     "body": (values: { when: string | number; lastAt: string | number }) => string;
   };
   "notifications/booking_status_changed": {
-    "title": (values: { resource: string | number; status: string | boolean }) => string;
-    "body": (values: { hasReason: string | boolean; when: string | number; reason: string | number }) => string;
+    "title": (values: { isClosed: string | boolean; resource: string | number; status: string | boolean }) => string;
+    "body": (values: { hasReason: string | boolean; when: string | number; reason: string | number; isClosed: string | boolean; status: string | boolean }) => string;
   };
   "notifications/booking_to_approve": {
     "title": (values: { resource: string | number }) => string;
@@ -271,8 +271,8 @@ export type Messages = {
     "body": (values: { text: string | number }) => string;
   };
   "notifications/comment_status_changed": {
-    "title": (values: { to: string | boolean }) => string;
-    "body": string;
+    "title": (values: { to: string | boolean; isDecided: string | boolean }) => string;
+    "body": (values: { hasNote: string | boolean; note: string | number; to: string | boolean; isDecided: string | boolean }) => string;
   };
   "notifications/danger_advice": {
     "title": (values: { danger: string | number }) => string;
@@ -386,8 +386,8 @@ export type Messages = {
     "body": (values: { hasText: string | boolean; text: string | number }) => string;
   };
   "notifications/message_status_changed": {
-    "title": (values: { to: string | boolean }) => string;
-    "body": string;
+    "title": (values: { to: string | boolean; isDecided: string | boolean }) => string;
+    "body": (values: { hasNote: string | boolean; note: string | number }) => string;
   };
   "notifications/moderation_case_created": {
     "title": (values: { contentType: string | boolean }) => string;
@@ -430,8 +430,8 @@ export type Messages = {
     "body": (values: { text: string | number }) => string;
   };
   "notifications/post_status_changed": {
-    "title": (values: { to: string | boolean }) => string;
-    "body": (values: { title: string | number }) => string;
+    "title": (values: { to: string | boolean; isDecided: string | boolean }) => string;
+    "body": (values: { title: string | number; hasNote: string | boolean; note: string | number; to: string | boolean; isDecided: string | boolean }) => string;
   };
   "notifications/provider_status_changed": {
     "title": (values: { status: string | boolean }) => string;

@@ -134,6 +134,19 @@ export const communityRows: Record<string, Row> = {
   "community.listFlags": { gets: SELF },
   "community.getFlag": { gets: { ok: ["staffA"], others: 404 }, asks: idOf(flag) },
   "community.listCases": { gets: MANAGER, asks: ({ buildingId }) => ({ buildingId }) },
+  "community.undoRejection": {
+    gets: MANAGER,
+    asks: async (house) => {
+      const { contentId } = await flag(house);
+      const office = house.as("managerA");
+      const { items } = (await office.get("/moderation/cases?status=pending")).body;
+      const { id } = items.find(
+        (one: { contentId: string }) => one.contentId === contentId,
+      );
+      await office.post(`/moderation/cases/${id}/decision`, { decision: "rejected" });
+      return { id };
+    },
+  },
   "community.decideCase": {
     gets: MANAGER,
     asks: async (house) => {

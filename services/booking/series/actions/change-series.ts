@@ -109,7 +109,8 @@ export const cancelSeries = implement("booking.cancelSeries", (context) =>
 /** Approves the waiting bookings, except those in a closed time. If only those are left, the request is rejected. */
 export const approveSeries = implement("booking.approveSeries", async (context) => {
   const { params, actor, store } = context;
-  const isAllowed = ({ buildingId }: BookingDoc): boolean => isManagerOf(actor, buildingId);
+  const isAllowed = ({ buildingId }: BookingDoc): boolean =>
+    isManagerOf(actor, buildingId);
   const series = filterAllowed(await findSeries(store.db, params.id), isAllowed);
   const resource = await findResource(store.db, series[0]?.resourceId ?? "", actor);
   const isWaiting = ({ status }: BookingDoc): boolean => status === "pending_approval";

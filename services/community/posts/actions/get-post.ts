@@ -1,5 +1,6 @@
 import { belongsTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { loadReviews } from "../../moderation/reviews.ts";
 import { countReaders } from "../../notices/read-counts.ts";
 import { loadPeopleById, loadViewer } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
@@ -13,6 +14,7 @@ export const getPost = implement(
     if (!belongsTo(actor, post.buildingId)) return withoutSummary(view);
     return {
       ...view,
+      ...(await loadReviews(db, [post], actor)).get(post._id),
       readCount: (await countReaders(db, actor, [post])).get(post._id) ?? null,
     };
   },

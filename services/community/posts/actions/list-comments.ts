@@ -3,6 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { MembersOnlyError } from "../../errors.ts";
 import { mayRead } from "../../model.ts";
+import { loadReviews } from "../../moderation/reviews.ts";
 import { comments, loadPeopleById, loadViewer } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { viewComment } from "../../views.ts";
@@ -23,9 +24,11 @@ export const listComments = implement(
       db,
       page.items.map(({ authorId }) => authorId),
     );
-    const items = page.items.map((comment) =>
-      viewComment(comment, people, mayRead(comment, actor)),
-    );
+    const reviews = await loadReviews(db, page.items, actor);
+    const items = page.items.map((comment) => ({
+      ...viewComment(comment, people, mayRead(comment, actor)),
+      ...reviews.get(comment._id),
+    }));
     return { items, nextCursor: page.nextCursor };
   },
 );

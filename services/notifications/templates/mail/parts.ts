@@ -209,7 +209,10 @@ export const MAIL_PARTS_BY_TEMPLATE: {
       ? { paragraphs: [context.text.body] }
       : {
           facts: { time: context.formatPeriod(slot), reason },
-          paragraphs: [describeRefund(refund, context), describeNextStep(status, context)],
+          paragraphs: [
+            describeRefund(refund, context),
+            describeNextStep(status, context),
+          ],
         },
   booking_moved: (_, { text, sentences }) => ({
     paragraphs: [text.body, sentences.cancelIfAway],
