@@ -122,13 +122,17 @@ function SlotPicker({
   const offer = findOffer(selectedSlots[0]);
   const summary = useRef<HTMLDivElement>(null);
 
+  function describeSlot(slot: Slot): [state: string, note: string | false] {
+    if (findOffer(slot)) return ["free", t.keptForYou];
+    if (isOwn(slot)) return [isTaken(slot) ? "own" : "free", t.yours];
+    if (isTaken(slot)) return ["full", t.taken];
+    return ["free", room.capacity > 1 && slot.free > 0 && t.places({ count: slot.free })];
+  }
   function renderSlot(slot: Slot): VNode {
-    const isOffered = Boolean(findOffer(slot));
-    const state = isOffered || !isTaken(slot) ? "free" : isOwn(slot) ? "own" : "full";
-    const choice = isOffered
+    const [state, note] = describeSlot(slot);
+    const choice = findOffer(slot)
       ? [slot]
       : listConsecutiveSlots(days, slot.from, room, isExcluded);
-    const places = room.capacity > 1 && slot.free > 0 && t.places({ count: slot.free });
     return (
       <button
         key={slot.from}
@@ -149,15 +153,7 @@ function SlotPicker({
           {formatSlotTime(slot.from, timeZone)}
           {room.unit !== "hour" && ` – ${formatSlotTime(slot.to, timeZone)}`}
         </span>{" "}
-        <small>
-          {isOffered
-            ? t.keptForYou
-            : isOwn(slot)
-              ? t.yours
-              : state === "full"
-                ? t.taken
-                : places}
-        </small>
+        <small>{note}</small>
       </button>
     );
   }

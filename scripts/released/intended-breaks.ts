@@ -38,7 +38,8 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   // Invoices and refunds
   "A refund asks before it does something unexpected": [],
   // Rooms and posts
-  "Only staff move a paid booking after its refund deadline": [],
+  "Two more rules for bookings": [],
+  "A post to units also reaches the `roles` of its audience": [],
   // Files and commands
   "Imports ask instead of guessing": [],
 };

@@ -209,7 +209,11 @@ it("shortening opening hours lists the affected bookings, which the manager then
     },
   });
   expect((await rest.as(manager).get(`/resources/${sauna.id}`)).body.version).toBe(1);
-  await rest.ok(200, patch({ ...mornings, affected: "keep" }));
+  await rest.ok(200, patch({ ...mornings, affected: "keep", reason: "Cleaning." }));
+  expect(await notified(ann, "booking_status_changed", made.id)).toMatchObject({
+    title: expect.stringContaining("is closed at the time of your booking"),
+    body: expect.stringMatching(/Cleaning\..*still valid/s),
+  });
   expect((await rest.as(ann).get(`/bookings/${made.id}`)).body.status).toBe("confirmed");
   const closed = { exceptions: [{ date: day, hours: [], note: "Repairs" }] };
   expect((await patch({ ...closed, affected: "cancel" })).body.code).toBe(

@@ -8,6 +8,7 @@ import {
   PNG,
   startProduct,
 } from "#harness/product";
+import { newStaff } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const HOUR = 3_600_000;
@@ -249,6 +250,29 @@ describe("announcements", () => {
       refused: [{ id: buildingId, code: "NOT_FOUND" }],
     });
     expect(await feed(bob)).not.toContain(notice.title);
+  });
+
+  it("a caretaker reads and is notified of an announcement for a staircase only if it names the staff", async () => {
+    const caretaker = await newStaff(rest, admin, "Dora", buildingId);
+    await rest.settled();
+    const audience = { type: "floor", sections: ["B"] };
+    const shared = await announce("No water in B", {
+      audience: { ...audience, roles: ["staff"] },
+    });
+    const unshared = await announce("Noise in B", { audience });
+    await wait(20_000);
+    await rest.settled();
+    const notices = JSON.stringify((await rest.as(caretaker).get("/notifications")).body);
+    const read = async (person: Person, { id, title }: Body) => [
+      (await rest.as(person).get(`/posts/${id}`)).status,
+      (await feed(person)).includes(title),
+    ];
+    expect(await read(caretaker, shared)).toEqual([200, true]);
+    expect(await read(bob, shared)).toEqual([200, true]);
+    expect(await read(ann, shared)).toEqual([404, false]);
+    expect(await read(caretaker, unshared)).toEqual([404, false]);
+    expect(notices).toContain(shared.id);
+    expect(notices).not.toContain(unshared.id);
   });
 
   it("a caretaker can post an emergency alert, but not an ordinary announcement", async () => {

@@ -154,12 +154,58 @@ describe("moderator decisions", () => {
       expect((await see(ann, one.id)).status).toBe(status);
       const { items } = (await rest.as(all.staff).get("/flags?limit=1")).body;
       expect(items[0]).toMatchObject({ contentId: one.id, status: flags });
-      if (decision !== "rejected") {
-        const steps = await all.eventsOf(one.id, "post.status_changed", 2);
-        expect(steps.map(({ to }) => to)).toContain(status);
-      }
+      const steps = await all.eventsOf(one.id, "post.status_changed", 2);
+      expect(steps).toContainEqual(
+        expect.objectContaining({ to: status, actorId: manager.id }),
+      );
     },
   );
+
+  it("the author of a rejected post learns the decision and the note for her, but not the managers' note", async () => {
+    const one = await createHiddenPost();
+    expect((await see(ann, one.id)).review).toMatchObject({ status: "pending" });
+    const decision = {
+      decision: "rejected",
+      note: "Her third.",
+      noteForAuthor: "No insults.",
+    };
+    await rest.ok(
+      200,
+      rest.as(manager).post(`/moderation/cases/${one.case.id}/decision`, decision),
+    );
+    await rest.settled();
+    const hiddenPost = await see(ann, one.id);
+    expect(hiddenPost.review).toMatchObject({
+      status: "rejected",
+      noteForAuthor: "No insults.",
+    });
+    const { items } = (await rest.as(ann).get("/notifications")).body;
+    expect(items.filter(({ subject }) => subject?.id === one.id)).toMatchObject([
+      {
+        title: "Your post is hidden by the management",
+        body: expect.stringMatching(/No insults\..*If you edit/s),
+      },
+      { title: "Your post is hidden until it is reviewed" },
+    ]);
+    expect(JSON.stringify([hiddenPost, items])).not.toContain("Her third.");
+  });
+
+  it("a rejection can be undone, unless the author has edited the text since", async () => {
+    const undo = (one) =>
+      rest.as(manager).post(`/moderation/cases/${one.case.id}/undo`, {});
+    const [edited, mistaken] = [await createHiddenPost(), await createHiddenPost()];
+    expect((await undo(mistaken)).body.code).toBe("CASE_NOT_UNDOABLE");
+    for (const one of [edited, mistaken])
+      await rest.ok(200, decide(manager, one.case.id, "rejected"));
+    await rest.ok(200, rest.as(ann).patch(`/posts/${edited.id}`, { body: "Worse." }));
+    expect((await undo(edited)).body.code).toBe("CASE_NOT_UNDOABLE");
+    expect((await undo(mistaken)).body.status).toBe("approved");
+    expect((await see(bob, mistaken.id)).status).toBe("visible");
+    expect((await rest.as(all.staff).get("/flags?limit=2")).body.items).toMatchObject([
+      { status: "dismissed" },
+      { status: "upheld" },
+    ]);
+  });
 
   it("only one of two concurrent decisions succeeds, and the other gets 409", async () => {
     for (let n = 0; n < 5; n++) {

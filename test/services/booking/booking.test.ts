@@ -121,6 +121,67 @@ describe("moving a booking that begins in three days", () => {
   });
 });
 
+describe("approving a booking of a closed room", () => {
+  const asManager = booking.as(manager);
+  const close = (id, time) =>
+    asManager("booking.updateResource", {
+      id,
+      exceptions: [{ date: time.slice(0, 10), hours: [] }],
+      affected: "keep",
+    });
+  const closedTime = { code: "BOOKING_IN_CLOSED_TIME" };
+
+  it("is rejected while the day is closed or the room is inactive, and works once it is open", async () => {
+    const hour = await openRoom("Loft", 0, { needsApproval: true });
+    const { id } = await asAnn("booking.create", hour);
+    const change = (rules) =>
+      asManager("booking.updateResource", {
+        id: hour.resourceId,
+        affected: "keep",
+        ...rules,
+      });
+    await close(hour.resourceId, hour.from);
+    await expect(asManager("booking.approve", { id })).rejects.toMatchObject(closedTime);
+    await change({ exceptions: [], status: "inactive" });
+    await expect(asManager("booking.approve", { id })).rejects.toMatchObject(closedTime);
+    await change({ status: "active" });
+    expect((await asManager("booking.approve", { id })).status).toBe("confirmed");
+  });
+
+  it("is rejected if only a day in the middle of the booking is closed", async () => {
+    const { resourceId, from } = await openRoom("Flat", 0, {
+      needsApproval: true,
+      unit: "day",
+    });
+    const midnight = (days) =>
+      new Date(Date.parse(from) + (days - 0.5) * DAY_MS).toISOString();
+    const { id } = await asAnn("booking.create", {
+      resourceId,
+      from: midnight(0),
+      to: midnight(3),
+    });
+    await close(resourceId, midnight(1));
+    await expect(asManager("booking.approve", { id })).rejects.toMatchObject(closedTime);
+  });
+
+  it("leaves out the closed dates of a series", async () => {
+    const hour = await openRoom("Studio", 0, { needsApproval: true });
+    const { id } = await asAnn("booking.createSeries", {
+      ...hour,
+      every: "week",
+      count: 2,
+    });
+    await close(hour.resourceId, hour.from);
+    expect((await asManager("booking.approveSeries", { id })).bookings).toMatchObject([
+      { status: "pending_approval" },
+      { status: "confirmed" },
+    ]);
+    await expect(asManager("booking.approveSeries", { id })).rejects.toMatchObject(
+      closedTime,
+    );
+  });
+});
+
 it("an unpaid booking expires, with the reason in the reader's language", async () => {
   const { id } = await asAnn("booking.create", await openRoom("Court", 1_200));
   await booking.clock.advance(DAY_MS);

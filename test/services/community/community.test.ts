@@ -172,6 +172,52 @@ it("a post's first picture is its cover, shown only to the post's readers and to
   expect(await readCover(community.as(ann))).toBeNull();
 });
 
+it("only its author adds files to a post, up to ten in all", async () => {
+  const upload = async (actor) =>
+    (
+      await community.as(actor)(
+        "community.createFile",
+        { name: "a.png", sha256: hash("sha256", PNG) },
+        { stream: Readable.from([PNG]) },
+      )
+    ).id;
+  const { id } = await post("A lamp");
+  const add = (actor, fileIds) =>
+    community.as(actor)("community.updatePost", { id, fileIds });
+  const [first, ...others] = await Promise.all(Array(11).fill(ann).map(upload));
+  await expect(add(ben, [await upload(ben)])).rejects.toMatchObject({
+    code: "AUTHOR_ONLY",
+  });
+  await add(ann, [first]);
+  await expect(add(ann, others)).rejects.toMatchObject({ code: "POST_FILES_FULL" });
+  await community.as(ann)("community.deleteFile", { id: first });
+  expect((await add(ann, others)).files.map((file) => file.id)).toEqual(others);
+});
+
+it("a moderator's note on a hidden comment is shown only to its author, and is erased with her account", async () => {
+  const asManager = community.as(newActor("manager", buildingId));
+  const cleo = newResident(buildingId, unitId);
+  const { id } = await post("The yard");
+  const comment = await community.as(cleo)("community.createComment", {
+    id,
+    body: "Buy!",
+  });
+  await flagAsSpam({ type: "comment", id: comment.id }, comment.revision);
+  const findCase = async () =>
+    (await asManager("community.listCases", { buildingId })).items[0];
+  await asManager("community.decideCase", {
+    id: (await findCase()).id,
+    decision: "rejected",
+    noteForAuthor: "No adverts.",
+  });
+  const readReview = async (actor) =>
+    (await community.as(actor)("community.listComments", { id })).items[0].review;
+  expect(await readReview(cleo)).toMatchObject({ noteForAuthor: "No adverts." });
+  expect(await readReview(ben)).toBeUndefined();
+  await community.deliver("user.deleted", { userId: cleo.userId, version: 2 });
+  expect(await findCase()).not.toHaveProperty("noteForAuthor");
+});
+
 it("the conversation list shows the newest message that is not deleted", async () => {
   const [asAnn, asBen] = [community.as(ann), community.as(ben)];
   const { id } = await asAnn("community.createConversation", {

@@ -512,6 +512,7 @@ describeInChromium("everyday work in the portal", () => {
       await confirm(reader, "Delete");
       await sees(reader, "This was deleted.");
       await button(reader, "Report").click();
+      await reader.getByLabel("What is wrong with it?").selectOption("spam");
       await reader
         .getByRole("dialog")
         .locator("[name=note]")
@@ -544,7 +545,7 @@ describeInChromium("everyday work in the portal", () => {
       await sees(office, "There is nothing to check.");
       await button(office, "Lift").click();
       await button(office, "Lift").waitFor({ state: "detached" });
-      await sees(author, "or has hidden it");
+      await sees(author, "The management has hidden this");
       await button(author, "Delete").first().click();
       await confirm(author, "Delete");
       await heading(author, "Posts");

@@ -62,6 +62,7 @@ const FORMS = {
     { from: "22:00", to: "07:00" },
   ],
   building: [manager, "/buildings", "Edit", { contact: "Call Carl" }],
+  hours: [manager, "/buildings", "Change the hours", { country: "DE", region: "BY" }],
   flat: [
     manager,
     `/people/${buildingId}/${emptyUnitId}`,
@@ -135,7 +136,9 @@ describeInChromium("forms that edit a record", () => {
       const names = Object.keys(values);
       const field = (name) => page.locator(`main [name=${name}]`);
       async function saveAndReopen(getValue) {
-        for (const name of names) await field(name).fill(getValue(name));
+        for (const name of names)
+          if (name === "country") await field(name).selectOption(getValue(name));
+          else await field(name).fill(getValue(name));
         await Promise.all([
           page.waitForResponse((response) => /^P[AU]/.test(response.request().method())),
           field(names[0]).evaluate((input) => input.form.requestSubmit()),

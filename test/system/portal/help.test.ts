@@ -1,9 +1,9 @@
-/** Staff open the managers' pages of the manual from a view's Help link. */
+/** Staff and residents open the managers' pages of the manual from a view's Help link. */
 import { expect, it } from "@jest/globals";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, PHONE, setUpPortal } from "../../support/fixtures/portal.ts";
 
-const { rest, buildingId, manager, logIn } = await setUpPortal();
+const { rest, admin, unitId, buildingId, manager, logIn } = await setUpPortal();
 
 const follow = (page, name) =>
   page.getByRole("link", { name, exact: true }).first().click();
@@ -16,6 +16,15 @@ const waitForSection = (page, title) =>
   }, title);
 
 describeInChromium("the help", () => {
+  it("a resident opens the page about the portal from the menu, and is not offered the managers' guide", async () => {
+    const ann = await rest.newPerson(admin, "Ann");
+    await rest.moveIn(ann, manager, unitId);
+    const page = await logIn(ann, "/app/menu");
+    await follow(page, "Help");
+    await page.getByRole("heading", { name: "The portal", exact: true }).waitFor();
+    expect(await page.locator("nav a[href$=managers]").count()).toBe(0);
+  });
+
   it.each([
     ["en", DESK, "Help", "Bank statements", "your to-do list", "The start page"],
     ["de", PHONE, "Hilfe", "Bankauszüge", "Ihre Aufgabenliste", "Die Startseite"],

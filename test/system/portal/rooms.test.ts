@@ -3,7 +3,14 @@ import { expect, it } from "@jest/globals";
 import { PNG } from "#harness/product";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
-import { inDialog, link, row, sees } from "../../support/fixtures/portal-steps.ts";
+import {
+  fill,
+  inDialog,
+  link,
+  row,
+  sees,
+  submitDialog,
+} from "../../support/fixtures/portal-steps.ts";
 
 const house = await setUpPortal();
 const { rest, clock, admin, manager, unitId, buildingId } = house;
@@ -121,6 +128,100 @@ describeInChromium("room bookings", () => {
     );
     await button(second, "Book").click();
     await second.getByText("Confirmed").waitFor();
+  });
+
+  it("the calendar shows a resident's own offer, books it, and clears its notification", async () => {
+    const room = await newRoom("Hall", { minSlots: 2 });
+    const hal = await newResident("Hal");
+    const time = { from: `${YEAR}-01-08T18:00`, to: `${YEAR}-01-08T20:00` };
+    const { id } = await book(manager, room, time.from, time.to);
+    await rest.ok(201, rest.as(hal).post(`/resources/${room.id}/waiting`, time));
+    await rest.ok(200, rest.as(manager).post(`/bookings/${id}/cancel`, {}));
+    await rest.settled();
+    const page = await logIn(hal, "/app/bookings");
+    await sees(page, "Free for you");
+    expect(await page.getByText("There are no bookings here.").count()).toBe(0);
+    await page.goto(`${rest.url}/app/rooms/${room.id}`);
+    const marking = page.waitForResponse("**/read-subjects");
+    await chooseAt(page, "19:00 Kept for you");
+    await marking;
+    await button(page, "Book").click();
+    await sees(page, "Confirmed");
+    expect((await rest.as(hal).get("/bookings")).body.items).toMatchObject([
+      { from: `${YEAR}-01-08T17:00:00.000Z` },
+    ]);
+    const { items } = (await rest.as(hal).get("/notifications")).body;
+    expect(
+      items.find(({ template }) => template === "booking_offered").readAt,
+    ).not.toBeNull();
+  });
+
+  it("a manager closes a room for a period, decides on the listed bookings, and sets the cancellation terms", async () => {
+    const room = await newRoom("Loft");
+    const ida = await newResident("Ida");
+    for (const date of ["08", "13", "15"])
+      await book(ida, room, `${YEAR}-01-${date}T10:00`, `${YEAR}-01-${date}T11:00`);
+    const office = await logIn(manager, `/app/rooms/${room.id}`);
+    await button(office, "Close for a period").click();
+    await fill(office, {
+      "First day": `${YEAR}-01-11`,
+      "Last day": `${YEAR}-01-13`,
+      Note: "Painting",
+    });
+    await button(office, "Save").click();
+    await sees(office, "This booking no longer fits");
+    await office.getByLabel("Cancel them").check();
+    // The answer was for one booking, so the longer period must be asked about again.
+    await fill(office, { "Last day": `${YEAR}-01-17` });
+    await button(office, "Save").click();
+    await sees(office, "These 2 bookings no longer fit");
+    await sees(office, /15 Jan.*Ida/);
+    await office.getByLabel("Cancel them").check();
+    await button(office, "Save").click();
+    await sees(office, "Please fill in this field.");
+    await submitDialog(office, { Reason: "We paint." });
+    await sees(office, /Closed: 11\s?–\s?17 Jan/);
+    await rest.settled();
+    const { items } = (await rest.as(ida).get("/bookings")).body;
+    expect(items.map(({ status }) => status)).toEqual([
+      "cancelled",
+      "cancelled",
+      "confirmed",
+    ]);
+    await button(office, "Open again").click();
+    await row(office, "Painting").waitFor({ state: "detached" });
+
+    await link(office, "Edit").click();
+    await office.getByLabel("Hours before the start").last().fill("2");
+    await office.getByLabel("Refund in %").last().fill("50");
+    await button(office, "Save").click();
+    await button(office, "Close for a period").waitFor();
+    expect((await rest.as(manager).get(`/resources/${room.id}`)).body).toMatchObject({
+      exceptions: [],
+      cancellation: [
+        { hoursBefore: 24, refundPercent: 100 },
+        { hoursBefore: 2, refundPercent: 50 },
+      ],
+    });
+  });
+
+  it("a manager cancels a resident's series from one of its bookings", async () => {
+    const { id: resourceId } = await newRoom("Court");
+    const series = {
+      resourceId,
+      from: `${YEAR}-01-08T10:00`,
+      to: `${YEAR}-01-08T11:00`,
+      every: "week",
+      count: 2,
+    };
+    const { body } = await rest.ok(
+      201,
+      rest.as(await newResident("Jo")).post("/booking-series", series),
+    );
+    const office = await logIn(manager, `/app/bookings/${body.bookings[0].id}`);
+    await link(office, "Show all dates").click();
+    await inDialog(office, "Cancel all", { Reason: "The course has ended." });
+    expect(await row(office, "Cancelled").count()).toBe(2);
   });
 
   it("a new resident can book immediately after joining", async () => {

@@ -177,12 +177,12 @@ describe("moving a booking", () => {
     expect(statusWhenPaid(ann)).toBe("pending_approval");
     expect(statusWhenPaid(manager)).toBe("confirmed");
   });
-  it("the refund deadline follows the new time, even after a late move", () => {
+  it("the refund deadline follows the new time, even after a late move by staff", () => {
     const cancellation = [{ hoursBefore: 48, refundPercent: 100 }];
     const paid = booking({ cancellation, paymentId: "p" });
     const moveTime = inMs(47 * HOUR);
     const laterSpan = { from: inMs(200 * HOUR), to: inMs(202 * HOUR), slots: 2 };
-    const refunds = [paid, move(paid, bookable(), laterSpan, ann, moveTime)].map(
+    const refunds = [paid, move(paid, bookable(), laterSpan, manager, moveTime)].map(
       (candidate) => previewCancel(candidate, ann, moveTime).refundPercent,
     );
     expect(refunds).toEqual([0, 100]);

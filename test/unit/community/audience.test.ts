@@ -117,7 +117,7 @@ const postArb = fc
     const audience = {
       type,
       unitIds: type === "unit" ? [`${buildingId}-${unitNr}`] : [],
-      roles: type === "role" ? [role] : [],
+      roles: type === "role" || (type === "unit" && open) ? [role] : [],
     } as Audience;
     return post({
       buildingId,
