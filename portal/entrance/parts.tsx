@@ -41,7 +41,7 @@ export const EntrancePage = (props: {
   <Page title={props.title}>
     <Card>{props.children}</Card>
     {props.footer}
-    <div class="d-flex justify-content-center gap-1 mt-3">
+    <div class="d-flex flex-wrap justify-content-center gap-1 mt-3">
       {Object.entries(LANGUAGES).map(([code, name]) => (
         <button
           key={code}

@@ -11,8 +11,8 @@ let chosenLocale =
 export const language = (): Language => findLanguage(chosenLocale) ?? "en";
 
 /**
- * Returns the locale for formatting numbers. It is the user's language, with a region (`de-CH`) if the chosen
- * locale or the browser names one for that language.
+ * Returns the locale for formatting numbers. It is the user's language, with a region (`de-CH`) if the chosen locale or
+ * the browser names one for that language.
  */
 export const locale = (): string =>
   [chosenLocale, ...navigator.languages].find((tag) =>

@@ -102,7 +102,6 @@ function Comment({
           </span>
         </div>
         <ContentBody content={comment} sender={comment.authorName} files={files} />
-
         <div class="d-flex flex-wrap gap-2">
           {isOwn && (
             <DialogButton

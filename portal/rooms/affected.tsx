@@ -63,7 +63,7 @@ function Question(props: {
     cancel: t.cancelThem({ hasFees: installed.billing }),
   };
   return (
-    <fieldset ref={ref} tabIndex={-1}>
+    <fieldset ref={ref} tabIndex={-1} class="border rounded p-2 mb-3">
       <legend class="h6">{t.affected({ count: bookings.length })}</legend>
       <ul>
         {bookings.map((booking) => (

@@ -65,7 +65,7 @@ export default function Week(): VNode {
                 {t.today}
               </button>
             </div>
-            <div class="d-flex gap-1 d-md-none d-print-none mb-2">
+            <div class="week-days d-flex gap-1 d-md-none d-print-none mb-2">
               {listWeek(selectedDay).map((date) => (
                 <button
                   key={date}

@@ -105,7 +105,7 @@ function PreferencesForm({
         onSubmit={save}
         onDone={() => showToast(common.saved)}
       >
-        <table class="table align-middle">
+        <table class="table table-stacked align-middle">
           <thead>
             <tr>
               <th>{t.topic}</th>

@@ -176,6 +176,56 @@ describeInChromium("the portal's accessibility", () => {
     expect(Math.max(...overflows)).toBe(0);
   });
 
+  it("no view with wide content scrolls sideways on a phone with text at 200 %", async () => {
+    const create = async (person, path, body) =>
+      (await rest.ok(201, rest.as(person).post(path, body))).body;
+    const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "08:00", to: "20:00" }];
+    const room = {
+      name: "Sauna",
+      kind: "room",
+      unit: "hour",
+      openingHours,
+      needsApproval: true,
+    };
+    const { id: resourceId } = await create(
+      manager,
+      `/buildings/${buildingId}/resources`,
+      room,
+    );
+    const day = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
+    await create(ann, "/bookings", {
+      resourceId,
+      from: `${day}T10:00`,
+      to: `${day}T11:00`,
+    });
+    const zita = await newStaff(rest, admin, "Zita", buildingId);
+    await rest.ok(
+      200,
+      rest.as(admin).post(`/users/${zita.id}/roles`, { role: "manager", buildingId }),
+    );
+    await rest.renew(zita);
+    await rest.ok(200, rest.as(zita).patch("/users/me", { locale: "de" }));
+    const page = await logIn(zita, "/app/menu");
+    const browser = await page.context().newCDPSession(page);
+    await browser.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
+    const overflows = {};
+    for (const [path, content] of [
+      ["join", "button[lang=uk]"],
+      ["bookings", "main .badge"],
+      ["rooms/week", ".week"],
+      ["settings/notifications", "table"],
+      ["money/invoices", "[name=find]"],
+    ]) {
+      await page.goto(`${rest.url}/app/${path}`);
+      await page.locator(content).first().waitFor();
+      const pixels = await page.evaluate(
+        () => document.documentElement.scrollWidth - innerWidth,
+      );
+      if (pixels > 0) overflows[path] = pixels;
+    }
+    expect(overflows).toEqual({});
+  });
+
   it("a search without hits is announced", async () => {
     const page = await logIn(manager, "/app/", { viewport: DESK });
     for (const [path, text] of [

@@ -179,7 +179,8 @@ describeInChromium("room bookings", () => {
     await office.getByLabel("Cancel them").check();
     await button(office, "Save").click();
     await sees(office, "Please fill in this field.");
-    await submitDialog(office, { Reason: "We paint." });
+    await office.getByLabel("Reason", { exact: true }).fill("We paint.");
+    await submitDialog(office);
     await sees(office, /Closed: 11\s?–\s?17 Jan/);
     await rest.settled();
     const { items } = (await rest.as(ida).get("/bookings")).body;
