@@ -232,7 +232,7 @@ it("a manager invites staff by e-mail, and the response doesn't reveal whether t
     });
     expect([status, Object.keys(body).sort()]).toEqual([
       201,
-      ["buildingId", "email", "expiresAt", "id", "role", "sentAt"],
+      ["buildingId", "email", "expiresAt", "id", "isLapsed", "role", "sentAt"],
     ]);
   }
   const again = await manager().post(path("staff-invitations"), {
