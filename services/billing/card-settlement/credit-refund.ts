@@ -8,7 +8,7 @@ import { newCreditNote } from "../invoices/credit-note.ts";
 import { InvoiceComingError } from "../invoices/errors.ts";
 import { applyPayment, computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { findSettings, invoices } from "../invoices/repository.ts";
+import { findSettings, invoices, loadCreditNotes } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import type { AccountBook } from "../payers/book.ts";
 import { commitAccountBook } from "../payers/commit-book.ts";
@@ -108,9 +108,10 @@ async function issueCreditNote(tx: Tx<"billing">, job: CreditJobData): Promise<v
   if (creditAmount === 0) return;
   const settings = await findSettings(tx, invoice.buildingId);
   const text = invoiceWords(invoice.language).refund;
+  const earlierNotes = (await loadCreditNotes(tx, [invoice])).get(invoice._id);
   const creditNote = newCreditNote(
     invoice,
-    { id: newId(), amount: creditAmount, text, source },
+    { id: newId(), amount: creditAmount, text, source, earlierNotes },
     tx.now,
   );
   await issueAll(tx, { settings, kind: "credit_note", drafts: [creditNote] });

@@ -58,6 +58,21 @@ export const readSettings = (db: Db, buildingId: string): Promise<SettingsDoc | 
 export const readInvoice = (db: Db, id: string): Promise<InvoiceDoc | null> =>
   invoices(db).findOne({ _id: id });
 
+/** Loads the credit notes of the invoices, by the id of the invoice that they correct. */
+export async function loadCreditNotes(
+  tx: Tx<"billing">,
+  creditedInvoices: readonly InvoiceDoc[],
+): Promise<Map<string | undefined, InvoiceDoc[]>> {
+  const $in = creditedInvoices.flatMap(({ subject, credited }) =>
+    credited > 0 ? subject.id : [],
+  );
+  if ($in.length === 0) return new Map();
+  const notes = await invoices(tx)
+    .find({ "subject.id": { $in }, kind: "credit_note" })
+    .toArray();
+  return Map.groupBy(notes, ({ corrects }) => corrects?.id);
+}
+
 /**
  * Loads an invoice that the actor may see.
  * @throws NotFoundError if the invoice doesn't exist, or the actor may not see it

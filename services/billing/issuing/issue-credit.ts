@@ -4,7 +4,7 @@ import { newId } from "#backbone/basics";
 import { newCreditNote } from "../invoices/credit-note.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { buildFeeFilter } from "../invoices/reminder-fee.ts";
-import { findSettings, invoices } from "../invoices/repository.ts";
+import { findSettings, invoices, loadCreditNotes } from "../invoices/repository.ts";
 import { commitAccountBook } from "../payers/commit-book.ts";
 import { loadAccountBook } from "../payers/load-book.ts";
 import { issueAll } from "./issue.ts";
@@ -71,11 +71,16 @@ async function creditInvoices(
 ): Promise<InvoiceDoc[]> {
   if (!storedInvoices[0]) return [];
   const accountBook = await loadAccountBook(tx, storedInvoices);
+  const notesByInvoice = await loadCreditNotes(tx, storedInvoices);
   const drafts = storedInvoices.map(({ _id }) => {
     const invoice = accountBook.invoices.get(_id);
     const amount = requestedAmount ?? Math.max(1, invoice.total - invoice.credited);
     accountBook.credit(_id, amount);
-    const note = newCreditNote(invoice, { id: newId(), amount, text: reason }, tx.now);
+    const note = newCreditNote(
+      invoice,
+      { id: newId(), amount, text: reason, earlierNotes: notesByInvoice.get(_id) },
+      tx.now,
+    );
     return { ...note, ...(isMistake && { isMistake }) };
   });
   await commitAccountBook(tx, accountBook);

@@ -118,6 +118,18 @@ it("a refund as a duplicate needs a confirmation for the part that no second pay
   expect(await get(`/invoices/${invoiceId}`)).toMatchObject({ rest: 600, credited: 0 });
 });
 
+it("a refund and a credit note of half an invoice each reverse exactly its tax", async () => {
+  const lines = [{ text: "Key", unitPrice: 2_500, taxRate: 1_900, taxCategory: "S" }];
+  const invoice = await post("/invoices", { buildingId, payerId: ann.id, lines });
+  await post(`/invoices/${invoice.id}/issue`, {});
+  const paymentId = await fixture.askToPay(invoice);
+  await till.pay(await till.confirm(ann, paymentId));
+  await quiet();
+  await refund(paymentId, { amount: 1_250, reason: "error" });
+  const note = await post(`/invoices/${invoice.id}/credit-notes`, { reason: "Lost" });
+  expect([invoice.tax, note.tax]).toEqual([399, 199]);
+});
+
 describe("credit notes on what was paid in advance", () => {
   const CREDIT = { amount: 500, reason: "Overcharged" };
   const findInvoice = async (subjectId) =>

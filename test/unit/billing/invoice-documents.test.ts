@@ -133,6 +133,28 @@ describe("invoice XML", () => {
     expect(xml).toContain("<cbc:ID>ROSE-2026-17</cbc:ID>");
   });
 
+  it.each([
+    ["EUR", 2_500, 1_250, 199],
+    ["EUR", 4, 3, 1],
+    ["JPY", 2_500, 1_250, 199],
+    ["JPY", 72, 47, 4],
+  ])(
+    "the second credit note of an invoice in %s of %i, after one of %i, has the tax %i and satisfies the rules",
+    (currency, total, amount, tax) => {
+      const invoice = buildIssuedInvoice([buildLine(total)], { currency });
+      const input = { id: "id", amount, text: "Back" };
+      const earlierNotes = [newCreditNote(invoice, input, NOW)];
+      const draft = newCreditNote(
+        invoice,
+        { ...input, amount: total - amount, earlierNotes },
+        NOW,
+      );
+      expect(draft.tax).toBe(tax);
+      const note = toIssuedInvoice(draft, "ROSE-CN-2026-2", NOW, timeZone);
+      expect(findBrokenRules(ublOf(note, timeZone))).toEqual([]);
+    },
+  );
+
   it("the rule checker detects a wrong total", () => {
     const xml = ublOf(
       { ...buildIssuedInvoice([buildLine(1_000)]), total: 999 },

@@ -217,30 +217,48 @@ describe("reminder fees", () => {
 });
 
 describe("credit notes", () => {
-  it("any series of credit notes reverses exactly the amount of each tax rate", () => {
+  function creditAll(invoice, amounts, earlierNotes = []) {
+    for (const amount of amounts)
+      earlierNotes.push(
+        newCreditNote(invoice, { id: "id", amount, text: "Back", earlierNotes }, NOW),
+      );
+    return earlierNotes;
+  }
+  const sum = (items, field) => items.reduce((total, item) => total + item[field], 0);
+
+  it("any series of credit notes reverses exactly the amount and the tax of each rate", () => {
+    const invoice = buildIssuedInvoice([
+      buildLine(1_234),
+      buildLine(777, 700),
+      buildLine(13, 0),
+    ]);
     fc.assert(
       fc.property(
-        fc.array(fc.integer({ min: 1, max: 500 }), { minLength: 1, maxLength: 12 }),
-        (amounts) => {
-          let invoice = buildIssuedInvoice([buildLine(1_234), buildLine(777, 700)]);
-          const creditedByRate = new Map<number, number>();
-          const credit = (amount: number) => {
-            const note = newCreditNote(invoice, { id: "id", amount, text: "Back" }, NOW);
-            expect(note.total).toBe(amount);
-            for (const { rate, gross } of note.taxes)
-              creditedByRate.set(rate, (creditedByRate.get(rate) ?? 0) + gross);
-            invoice = applyCredit(invoice, amount, NOW);
-          };
-          for (const amount of amounts)
-            if (amount < invoice.total - invoice.credited) credit(amount);
-          credit(invoice.total - invoice.credited);
-          expect(invoice.status).toBe("void");
-          expect(creditedByRate).toEqual(
-            new Map(invoice.taxes.map(({ rate, gross }) => [rate, gross])),
-          );
+        fc.array(fc.integer({ min: 1, max: 160 }), { maxLength: 12 }),
+        (parts) => {
+          const amounts = [
+            ...parts,
+            parts.reduce((rest, part) => rest - part, invoice.total),
+          ];
+          const notes = creditAll(invoice, amounts);
+          expect(notes.map(({ total }) => total)).toEqual(amounts);
+          for (const { rate, gross, tax } of invoice.taxes) {
+            const sums = notes
+              .flatMap(({ taxes }) => taxes)
+              .filter((one) => one.rate === rate);
+            expect([sum(sums, "gross"), sum(sums, "tax")]).toEqual([gross, tax]);
+          }
         },
       ),
     );
+  });
+
+  it("the last credit note makes up for earlier ones that were rounded separately", () => {
+    const invoice = buildIssuedInvoice([buildLine(5_000)]);
+    const [quarter] = creditAll(invoice, [1_250]);
+    const notes = creditAll(invoice, [1_250], [quarter, quarter, quarter]);
+    expect(notes.map(({ tax }) => tax)).toEqual([200, 200, 200, 198]);
+    expect(invoice.tax).toBe(798);
   });
 });
 
