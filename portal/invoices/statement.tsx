@@ -18,12 +18,12 @@ const SELECTABLE_YEARS = 10;
 export function Statements({ accounts }: { accounts: readonly PayerAccount[] }): VNode {
   const statements = accounts.flatMap((account) =>
     (account.balances.length > 1 ? account.balances : [account.balances[0]]).map(
-      (balance) => ({ account, currency: balance?.currency }),
+      (balance) => ({ account, currency: balance?.currency, prepaid: balance?.prepaid }),
     ),
   );
   return (
     <>
-      {statements.map(({ account, currency }) => (
+      {statements.map(({ account, currency, prepaid = 0 }) => (
         <Card
           key={account.id + currency}
           title={
@@ -33,6 +33,11 @@ export function Statements({ accounts }: { accounts: readonly PayerAccount[] }):
           }
         >
           <Statement id={account.id} currency={currency} />
+          {currency && prepaid > 0 && (
+            <p class="text-end mt-2 mb-0">
+              {t.prepaid}: {formatMoney(prepaid, currency)}
+            </p>
+          )}
         </Card>
       ))}
     </>

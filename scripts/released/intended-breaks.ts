@@ -37,6 +37,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "Marking a bill as paid names its payment": [],
   // Invoices and refunds
   "A refund asks before it does something unexpected": [],
+  "Billing asks instead of guessing": [],
   // Rooms and posts
   "Two more rules for bookings": [],
   "A post to units also reaches the `roles` of its audience": [],

@@ -164,7 +164,7 @@ async function close(month) {
   expect([
     month,
     check.warnings.filter((warning) => warning !== "bank_unproven"),
-  ]).toEqual([month, []]);
+  ]).toEqual([month, month === DOWNTIME_MONTH ? ["fees_booked_later"] : []]);
   await post(`${building}/periods`, { until });
   const debts = Object.entries(computeBalances(until)).filter(([, sum]) => sum > 0);
   const { items } = await get(`${building}/debtors?date=${until}`);

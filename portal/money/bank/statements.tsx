@@ -1,9 +1,10 @@
 /** The page for uploading a bank statement. A preview is shown before the statement is booked. */
 
 import type { VNode } from "preact";
+import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api } from "../../api/api.ts";
-import { useApi, useList } from "../../api/hooks.ts";
+import { refetchAll, useApi, useList } from "../../api/hooks.ts";
 import { ClosedPeriodNotice } from "../../invoices/closed-period-notice.tsx";
 import { formatDateTime } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
@@ -46,6 +47,8 @@ function Upload({ currency }: { currency: string | null }): VNode {
     useApi("/buildings/{id}/bank-account", { path }).data?.differences.filter(
       ({ from }) => from,
     ) ?? [];
+  const statements = useList("/buildings/{id}/statements", { path });
+  const withdrawn = statements.data?.filter(({ withdrawal }) => withdrawal?.isDone);
   return (
     <>
       <TableImport
@@ -56,6 +59,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
             query: { ...query, name: file.name.slice(-MAX_FILE_NAME_LENGTH) },
           })
         }
+        dependsOn={`${withdrawn?.length}`}
         columns={columns}
         repeatableColumns={["text"]}
         accept=""
@@ -76,10 +80,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
           <Differences warnings={gaps} currency={currency} />
         </div>
       )}
-      <PagedList
-        query={useList("/buildings/{id}/statements", { path })}
-        empty={moneyTexts.neverRead}
-      >
+      <PagedList query={statements} empty={moneyTexts.neverRead}>
         {(items) => (
           <Rows>
             {items.map((statement) => (
@@ -109,6 +110,10 @@ function StatementRow({ statement, currency }: Props): VNode {
   );
   const { withdrawal } = statement;
   const isDone = withdrawal?.isDone || pollQuery.data?.withdrawal?.isDone;
+  // Reloads the list after the withdrawal, so that a file which has conflicted with this statement is checked again.
+  useEffect(() => {
+    if (isDone && !withdrawal?.isDone) void refetchAll();
+  }, [isDone]);
   return (
     <Row
       title={statement.name}

@@ -73,6 +73,11 @@ export function CheckResults({ check }: { check: PeriodCheck }): VNode {
           </a>
         </div>
       ))}
+      {check.laterFees?.map(({ planId, name, period }) => (
+        <p key={planId + period} class="alert alert-warning">
+          {t.bookedLater({ name, period: formatPeriodName(period) })}
+        </p>
+      ))}
       {check.warnings.every((warning) => warning.startsWith("bank_")) && (
         <p class="alert alert-success">{t.nothingOpen}</p>
       )}

@@ -28,6 +28,7 @@ export function toNoteAnswers(
   const discounts = corrections.flatMap(({ notes = [] }) =>
     notes.map(({ id }) => `${id}:${toMinorUnits(getAnswer(id) ?? "0", currency)}`),
   );
+  // A node of release 1.9.0 asks about every credit note only with `askAllNotes`.
   return { discounts, askAllNotes: true };
 }
 

@@ -2,13 +2,14 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type ChargePlan } from "../../api/api.ts";
 import { patchChanges } from "../../api/patch-changes.ts";
-import { AmountField, getToday } from "../../invoices/fields.tsx";
+import { getToday } from "../../invoices/fields.tsx";
+import { t as invoiceTexts } from "../../invoices/words.ts";
 import { toMinorUnits } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Field, Select } from "../../ui/fields.tsx";
 import type { FormValues } from "../../ui/form.tsx";
-import { NumberField } from "../../ui/number-field.tsx";
+import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { common } from "../../ui/words.ts";
 import { firstOfMonth, formatPeriodName } from "../calendar.ts";
 import { automationModes, bases, intervals, payers, t } from "./words.ts";
@@ -20,6 +21,16 @@ const NameField = ({ plan }: { plan?: ChargePlan }): VNode => (
     help={t.nameHelp}
     initial={plan?.name}
     maxLength={120}
+  />
+);
+
+const PlanAmountField = (props: { currency: string; initial?: number }): VNode => (
+  <CurrencyField
+    name="amount"
+    label={invoiceTexts.amount}
+    help={t.amountHelp}
+    min={0}
+    {...props}
   />
 );
 
@@ -76,7 +87,7 @@ export function NewPlan({
       onSubmit={create}
     >
       <NameField />
-      <AmountField currency={currency} />
+      <PlanAmountField currency={currency} />
       <Select name="basis" label={t.basis} choices={Object.entries(bases)} />
       <div class="row row-cols-1 row-cols-sm-2 gx-3">
         <Select name="interval" label={t.interval} choices={Object.entries(intervals)} />
@@ -118,7 +129,7 @@ export function ChangeAmount(props: {
       }
     >
       <p>{t.editHelp}</p>
-      <AmountField currency={currency} initial={plan.amount} />
+      <PlanAmountField currency={currency} initial={plan.amount} />
       <Select
         name="amountFrom"
         label={t.amountFrom}

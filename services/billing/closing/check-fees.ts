@@ -26,7 +26,7 @@ import type { PeriodCheck } from "./contract.ts";
 
 export type FeeCheck = Pick<
   PeriodCheck,
-  "unchargedFees" | "mispricedFees" | "feeCorrections"
+  "unchargedFees" | "mispricedFees" | "laterFees" | "feeCorrections"
 >;
 type UnchargedFees = PeriodCheck["unchargedFees"];
 
@@ -103,8 +103,8 @@ async function findDraftedImports(
 const isIssued = ({ number }: FeeInvoice): boolean => number !== null;
 
 /**
- * Finds the fees up to the day `until` that are not issued, or that were issued with a wrong amount or payer. Call it
- * outside a transaction, because it calls another service.
+ * Finds the fees up to the day `until` that are not issued, or that were issued after that day, or with a wrong amount
+ * or payer. Call it outside a transaction, because it calls another service.
  */
 export async function checkFees(
   { db, call }: LoadContext,
@@ -120,6 +120,11 @@ export async function checkFees(
   const occupancy = await loadOccupancy(call, db, buildingId, calendar.timeZone);
   const coversUnclosedDay = ({ period: { from, to } }: FeeInvoice): boolean =>
     from <= until && to > (calendar.closedUntil ?? "");
+  const isBookedLater = (invoice: FeeInvoice): boolean =>
+    coversUnclosedDay(invoice) &&
+    !!invoice.issuedAt &&
+    toLocalDay(invoice.issuedAt, calendar.timeZone) > until;
+  const laterFees: FeeCheck["mispricedFees"] = [];
   let feeCorrections = 0;
   for (const plan of chargePlans) {
     const { _id: planId, name } = plan;
@@ -152,14 +157,11 @@ export async function checkFees(
           runId: run?._id ?? null,
           ...missingFees,
         });
-      if (comparison?.mispricedInvoices.length)
-        mispricedFees.push({
-          planId,
-          name,
-          period,
-          invoices: comparison.mispricedInvoices.length,
-        });
+      const count = ({ length }: readonly unknown[] = []) =>
+        length > 0 ? [{ planId, name, period, invoices: length }] : [];
+      mispricedFees.push(...count(comparison?.mispricedInvoices));
+      laterFees.push(...count(issuedInvoices.filter(isBookedLater)));
     }
   }
-  return { unchargedFees, mispricedFees, feeCorrections };
+  return { unchargedFees, mispricedFees, laterFees, feeCorrections };
 }

@@ -42,6 +42,7 @@ export async function checkBeforeClose(
   if (feeCheck.unchargedFees.length > 0) warnings.push("fees_uncharged");
   if (feeCheck.feeCorrections + feeCheck.mispricedFees.length > 0)
     warnings.push("fees_wrong");
+  if (feeCheck.laterFees?.length) warnings.push("fees_booked_later");
   return {
     warnings,
     bank: reconciliation,

@@ -10,6 +10,13 @@ import { OpenUnitSchema } from "../house-fees/schemas.ts";
 import { AccountNumbersSchema } from "../invoices/schemas.ts";
 import { MisdatedSchema } from "../ledger/schemas.ts";
 
+const PeriodInvoicesSchema = Type.Object({
+  planId: Id,
+  name: Type.String(),
+  period: Type.String(),
+  invoices: Type.Integer(),
+});
+
 export const PeriodCheckSchema = Type.Object({
   warnings: Type.Array(
     oneOf(
@@ -18,6 +25,7 @@ export const PeriodCheckSchema = Type.Object({
       "transfers_waiting",
       "fees_uncharged",
       "fees_wrong",
+      "fees_booked_later",
     ),
     {
       description:
@@ -58,17 +66,15 @@ export const PeriodCheckSchema = Type.Object({
       ),
     }),
   ),
-  mispricedFees: Type.Array(
-    Type.Object({
-      planId: Id,
-      name: Type.String(),
-      period: Type.String(),
-      invoices: Type.Integer(),
-    }),
-    {
+  mispricedFees: Type.Array(PeriodInvoicesSchema, {
+    description:
+      "Periods with invoices that were issued with another amount than the plan's.",
+  }),
+  laterFees: Type.Optional(
+    Type.Array(PeriodInvoicesSchema, {
       description:
-        "Periods with invoices that were issued with another amount than the plan's.",
-    },
+        "Periods with invoices that were issued after the last day, and so are booked after it.",
+    }),
   ),
   feeCorrections: Type.Integer({
     description:

@@ -112,10 +112,6 @@ async function cancelInvoice(
       $set: {
         granted: wrongInvoice.granted ?? 0,
         ...(wrongInvoice.isDiscountConfirmed && { isDiscountConfirmed: true }),
-        ...(wrongInvoice.mistake && { mistake: wrongInvoice.mistake }),
-        ...(wrongInvoice.undecidedNoteIds && {
-          undecidedNoteIds: wrongInvoice.undecidedNoteIds,
-        }),
       },
     },
   );

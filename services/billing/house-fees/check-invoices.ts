@@ -2,7 +2,6 @@
  * Compares fee invoices with the current records of who paid for each unit on which days, and at what price. This file
  * does not access the database.
  */
-import { isAppError } from "#shared/domain/app-error-regenerator";
 import { countDays, type Span, subtractSpans } from "./calendar.ts";
 import { type Holder, listHolderDays } from "./holders.ts";
 import { findChargedHolders } from "./identity.ts";
@@ -17,6 +16,8 @@ export interface CheckedInvoice {
    * to that payer, so that an invoice doesn't move from one joint owner to another.
    */
   parts: { holder: Holder; days: Span; isInvoicePayer: boolean }[];
+  /** The invoice's days that its payer doesn't owe. */
+  removedDays: Span[];
   /** Whether the invoice charges its payer for days that this payer doesn't owe. */
   isWrong: boolean;
   /** Whether the plan applies and the unit is in use on all days of the invoice. */
@@ -53,42 +54,40 @@ export function checkPayers(
     // days.
     const isPayerUnknown =
       chargedHolders.length + parts.length + daysNotInUse.length === 0;
-    const isWrong = !isPayerUnknown && subtractSpans(period, payerDays).length > 0;
-    return { invoice, unitName, parts, isWrong, isInForce: daysNotInUse.length === 0 };
+    const removedDays = subtractSpans(period, payerDays);
+    const isWrong = !isPayerUnknown && removedDays.length > 0;
+    return {
+      invoice,
+      unitName,
+      parts,
+      removedDays,
+      isWrong,
+      isInForce: daysNotInUse.length === 0,
+    };
   });
 }
 
 /**
- * Returns how much of an invoice's credit notes was a discount, as opposed to the reversal of an overcharge. The
- * correct price tells which it was. For example, take an invoice of €340 with a credit note of €30. If the correct
- * price is €340, the discount is €30. If it is €310, the discount is 0. Credit notes that a manager has answered for
- * count as answered.
- * @returns undefined if the correct price fits neither case
+ * Returns whether the invoice's amount differs from the price of its days, however its unconfirmed credit notes were
+ * meant. For example, an invoice of €340 with a credit note of €30 fits a price of €340, with a discount, and a price
+ * of €310, without one.
  * @throws the errors of `priceDays`
  */
-export function findDiscount(
+export function isMispriced(
   { periodSpan, priceDays }: Pricing,
   invoice: FeeInvoice,
-): number | undefined {
+): boolean {
   const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
   const price = priceDays(unitId, period);
   // Allows a rounding difference of one cent (minor unit) if the invoice covers only part of a period. Earlier releases
   // rounded the period's amount before they prorated it.
   const tolerance = countDays(period) < countDays(periodSpan) ? 1 : 0;
   const confirmed = invoice.confirmedNotes ?? NO_CONFIRMED_NOTES;
-  return [0, credited - confirmed.amount, goodwill]
-    .map((guess) => confirmed.discount + guess)
-    .find(
-      (discount) => Math.abs(total - credited + rebate + discount - price) <= tolerance,
-    );
+  const charged = total - credited + rebate + confirmed.discount;
+  return [0, credited - confirmed.amount, goodwill].every(
+    (discount) => Math.abs(charged + discount - price) > tolerance,
+  );
 }
-
-/**
- * Returns whether the invoice's amount differs from the price of its days, even after allowing for its credit notes.
- * @throws the errors of `priceDays`
- */
-export const isMispriced = (pricing: Pricing, invoice: FeeInvoice): boolean =>
-  findDiscount(pricing, invoice) === undefined;
 
 /**
  * Returns whether the price differs from what the invoice has charged before its unconfirmed credit notes.
@@ -100,31 +99,6 @@ export const hasPriceChanged = (pricing: Pricing, invoice: FeeInvoice): boolean 
     credited: invoice.confirmedNotes?.amount ?? 0,
     goodwill: 0,
   });
-
-/**
- * Estimates how much of an invoice's credit notes was a discount, when the fee's price has changed since. First it
- * computes by how much the invoice was too high when it was credited. Credit notes that are marked as a mistake
- * reversed that overcharge, and everything else that was credited is a discount.
- * @param pricings the prices that may have applied when the invoice was credited
- */
-export function estimateDiscount(
-  invoice: FeeInvoice,
-  pricings: readonly Pricing[],
-): number {
-  const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
-  const { amount, discount } = invoice.confirmedNotes ?? NO_CONFIRMED_NOTES;
-  try {
-    const overcharges = pricings.map(
-      ({ priceDays }) => total + rebate - (amount - discount) - priceDays(unitId, period),
-    );
-    return discount + Math.max(goodwill, credited - amount - Math.max(0, ...overcharges));
-  } catch (error) {
-    // The old price can't be computed, so the overcharge is unknown. The discount is then `goodwill`, the sum of the
-    // credit notes that are not marked as a mistake.
-    if (isAppError(error)) return discount + goodwill;
-    throw error;
-  }
-}
 
 /**
  * Returns the charges that should have been invoiced for the invoice's days.

@@ -87,14 +87,6 @@ export const feeConsumes = [
 
 const periodParams = { id: Id, period: Period };
 const buildingListParams = { id: Id, ...pagingParams };
-const noteIdsSchema = (description: string) =>
-  Type.Optional(
-    Type.Array(Id, {
-      maxItems: 1_000,
-      deprecated: true,
-      description: `Send \`discounts\` instead. ${description}`,
-    }),
-  );
 const correctionParams = {
   id: Id,
   unitId: Type.Optional(Id),
@@ -103,12 +95,6 @@ const correctionParams = {
       Id,
       "Checks only this run. Its invoices are then also corrected if the plan's amount has changed.",
     ),
-  ),
-  usedNoteIds: noteIdsSchema(
-    "The credit notes that made up for days that the payer does not owe, and so are not deducted again. By default, these are an invoice's credit notes that are marked as a mistake.",
-  ),
-  keptNoteIds: noteIdsSchema(
-    "The credit notes that were issued for another reason. They are deducted from the payer's new invoice.",
   ),
   discounts: Type.Optional(
     Type.Array(
@@ -125,10 +111,7 @@ const correctionParams = {
     ),
   ),
   askAllNotes: Type.Optional(
-    Type.Boolean({
-      description:
-        "Lists in `notes` every unconfirmed credit note of a unit whose days or price have changed, even if its invoice looks right. Send it with both the preview and the correction, which then needs `discounts`.",
-    }),
+    Type.Boolean({ deprecated: true, description: "Has no effect." }),
   ),
 };
 

@@ -1,24 +1,28 @@
 import { type Refusal, toRefusal } from "#shared/domain/refusal";
 import type { DbOrTx } from "#shared/mongo/collection";
 import { invoices } from "../invoices/repository.ts";
+import type { Span } from "./calendar.ts";
 import {
   type CheckedInvoice,
   checkPayers,
-  estimateDiscount,
-  findDiscount,
   hasPriceChanged,
   isMispriced,
   listRecharges,
 } from "./check-invoices.ts";
 import {
-  decideNotes,
-  type NoteAnswers,
-  type NoteDecision,
+  applyAnswers,
+  listNoteQuestions,
   parseDiscounts,
-} from "./credit-notes.ts";
-import { applyAnswers, listNoteQuestions, type RunInvoices } from "./note-questions.ts";
+  type RunInvoices,
+  toPayerKey,
+} from "./note-questions.ts";
 import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
-import { listNewlyOwedCharges, Rebates } from "./rebates.ts";
+import {
+  findGrantedDiscount,
+  type GrantedDiscount,
+  listNewlyOwedCharges,
+  Rebates,
+} from "./rebates.ts";
 import {
   isBeingOrWasCancelled,
   loadActiveInvoices,
@@ -27,12 +31,7 @@ import {
   type RunDoc,
   runs,
 } from "./repository.ts";
-import {
-  type BillableUnit,
-  type FeeHistory,
-  type FeeInvoice,
-  withoutLaterChanges,
-} from "./unit-history.ts";
+import type { BillableUnit, CreditNote, FeeHistory, FeeInvoice } from "./unit-history.ts";
 import type { Occupancy } from "./units.ts";
 
 /**
@@ -46,18 +45,19 @@ export const MAX_CHECKED_RUNS = 100;
  */
 export const MAX_CORRECTIONS_PER_REQUEST = 50;
 
-export interface Correction extends NoteDecision {
+export interface Correction {
   /**
    * The wrong invoice or draft. It can also be an invoice that an earlier correction has cancelled, if some of its days
    * had no payer then but have a payer now.
    */
   invoice: FeeInvoice;
   unitName: string;
-  /**
-   * The part of the invoice's credit notes that refunded days which the payer doesn't owe. The new invoices leave out
-   * those days anyway, so this amount is not deducted from them.
-   */
-  setOff?: number;
+  grant: GrantedDiscount;
+  removedDays?: Span[];
+  /** The credit notes for which the manager must say how much is a discount. They are listed with one invoice only. */
+  notes?: CreditNote[];
+  /** The payer's credit notes that the request has not answered for. The correction can't be applied without them. */
+  openNotes?: CreditNote[];
   /** The charges that replace the wrong invoice. */
   recharges: Charge[];
   /** Set if the invoice is only listed to ask about `notes`, and is not replaced. */
@@ -126,8 +126,8 @@ export async function findCorrections(
   {
     id: buildingId,
     runId,
-    ...answers
-  }: NoteAnswers & { id: string; runId?: string | undefined },
+    discounts,
+  }: { id: string; runId?: string; discounts?: string[] },
   { listUnits }: Occupancy,
 ): Promise<CheckResult> {
   const allPlans = await plans(source).find({ buildingId }).toArray();
@@ -137,6 +137,7 @@ export async function findCorrections(
       { sort: { _id: -1 }, limit: MAX_CHECKED_RUNS },
     )
     .toArray();
+  const answers = new Map(parseDiscounts(discounts));
   const corrections: Correction[] = [];
   const unpriced: Refusal[] = [];
   for (const run of newestRuns.toReversed()) {
@@ -144,8 +145,9 @@ export async function findCorrections(
     if (!plan) continue;
     const activeInvoices = await loadActiveInvoices(invoices(source), run);
     const replacedInvoices = await loadReplacedInvoices(invoices(source), run);
-    const result = (answers.askAllNotes ? checkRunAndNotes : checkRun)(
-      { run, plan, activeInvoices, replacedInvoices, answers },
+    const result = checkRunAndNotes(
+      { run, plan, activeInvoices, replacedInvoices },
+      answers,
       listUnits(plan.payer),
       !!runId,
     );
@@ -155,9 +157,7 @@ export async function findCorrections(
   return { corrections, unpriced };
 }
 
-interface CheckedRun extends RunInvoices, Pick<Correction, "run" | "plan"> {
-  answers: NoteAnswers;
-}
+type CheckedRun = RunInvoices & Pick<Correction, "run" | "plan">;
 
 /**
  * Checks a run, and also asks about every unconfirmed credit note of a unit whose days or price have changed. The
@@ -165,26 +165,26 @@ interface CheckedRun extends RunInvoices, Pick<Correction, "run" | "plan"> {
  */
 function checkRunAndNotes(
   checkedRun: CheckedRun,
+  discounts: ReadonlyMap<string, number>,
   units: readonly BillableUnit[],
   isRunRequested: boolean,
 ): CheckResult {
-  const { run, plan, answers } = checkedRun;
+  const { run, plan } = checkedRun;
   const check = (runInvoices: RunInvoices) =>
-    checkRun(
-      { ...runInvoices, run, plan, answers: { askAllNotes: true } },
-      units,
-      isRunRequested,
-    );
-  const guess = check(checkedRun);
+    checkRun({ ...runInvoices, run, plan }, units, isRunRequested);
+  const unanswered = check(checkedRun);
   const questions = listNoteQuestions(
     checkedRun,
-    [...guess.corrections.map(({ invoice }) => invoice), ...guess.changedInvoices],
-    new Map(parseDiscounts(answers)),
+    [
+      ...unanswered.corrections.map(({ invoice }) => invoice),
+      ...unanswered.changedInvoices,
+    ],
+    discounts,
   );
   const allAnswered = questions.flatMap(({ answered }) => answered ?? []);
   const { corrections, unpriced } = allAnswered[0]
     ? check(applyAnswers(checkedRun, allAnswered))
-    : guess;
+    : unanswered;
   const correctedIds = new Set(corrections.map(({ invoice }) => invoice._id));
   const unchanged = questions
     .filter(({ invoice }) => !correctedIds.has(invoice._id))
@@ -205,9 +205,13 @@ function checkRunAndNotes(
     corrections: [...unchanged, ...corrections].map((correction) => {
       const { _id, unitId } = correction.invoice;
       const unitQuestions = questionsByUnit.get(unitId) ?? [];
+      const question = unitQuestions.find(
+        ({ invoice }) => toPayerKey(invoice) === toPayerKey(correction.invoice),
+      );
       return {
         ...correction,
-        notes: unitQuestions.find(({ invoice }) => invoice._id === _id)?.notes ?? [],
+        notes: question?.invoice._id === _id ? question.notes : [],
+        openNotes: question?.notes.filter(({ id }) => !discounts.has(id)) ?? [],
         answered: unitQuestions.flatMap(({ answered }) => answered ?? []),
       };
     }),
@@ -217,13 +221,12 @@ function checkRunAndNotes(
 
 /** @returns the corrections, and the invoices whose new days or price a credit note may hide (`changedInvoices`) */
 function checkRun(
-  { run, plan, activeInvoices, replacedInvoices, answers }: CheckedRun,
+  { run, plan, activeInvoices, replacedInvoices }: CheckedRun,
   units: readonly BillableUnit[],
   isRunRequested: boolean,
 ): CheckResult & { changedInvoices: FeeInvoice[] } {
-  const buildPricing = (amount: number, pricedUnits = units): Pricing =>
-    pricePeriod({ ...plan, amount }, run.period, pricedUnits, activeInvoices);
-  const { formerAmounts = [] } = plan;
+  const buildPricing = (amount: number): Pricing =>
+    pricePeriod({ ...plan, amount }, run.period, units, activeInvoices);
   const pricing = buildPricing(plan.amount);
   const formerPricings = isRunRequested
     ? []
@@ -255,33 +258,18 @@ function checkRun(
       result.unpriced = [toRefusal(run._id, error)];
     }
   }
-  /** Returns how much of the invoice's credit notes was a discount, as opposed to the reversal of an overcharge. */
-  function computeDiscount(invoice: FeeInvoice, matchingPricing: Pricing): number {
-    const { creditedAt } = invoice;
-    if (!creditedAt) return 0;
-    const unitsWhenCredited = units.map((unit) => withoutLaterChanges(unit, creditedAt));
-    const pricings = [plan.amount, ...formerAmounts].map((amount) =>
-      buildPricing(amount, unitsWhenCredited),
-    );
-    return findDiscount(matchingPricing, invoice) ?? estimateDiscount(invoice, pricings);
-  }
   function buildCorrection(
     checkedInvoice: CheckedInvoice,
     matchingPricing: Pricing,
   ): Omit<Correction, "run" | "plan"> {
-    const { invoice, unitName } = checkedInvoice;
-    const decision = decideNotes(invoice, computeDiscount(invoice, matchingPricing), {
-      pricing,
-      replacedInvoices,
-      answers,
-    });
-    const { grant } = decision;
+    const { invoice, unitName, removedDays } = checkedInvoice;
+    const grant = findGrantedDiscount(invoice, replacedInvoices);
     rebates.add(invoice, (invoice.rebate ?? 0) + grant.granted, grant);
     return {
       invoice,
       unitName,
-      ...decision,
-      setOff: rebates.findSetOff(invoice, grant),
+      grant,
+      removedDays,
       recharges: rebates.deduct(listRecharges(matchingPricing, checkedInvoice)),
     };
   }
@@ -301,7 +289,6 @@ function checkRun(
       if (isWrong || isMispriced(matchingPricing, invoice))
         return buildCorrection(checkedInvoice, matchingPricing);
       if (
-        answers.askAllNotes &&
         [pricing, ...formerPricings].every((prices) => hasPriceChanged(prices, invoice))
       )
         changedInvoices.push(invoice);

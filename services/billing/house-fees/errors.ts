@@ -97,5 +97,7 @@ export const RunImportedError = conflict(
 );
 export const NoteAnswerInvalidError = invalid(
   "NOTE_ANSWER_INVALID",
-  "usedNoteIds, keptNoteIds and discounts must name credit notes of this building, each only once. discounts must name every credit note of the corrected invoices, with at most the note's amount.",
+  (_openNotes: readonly object[]) =>
+    "Say how much of each credit note is a discount. discounts must name every credit note that the preview lists in notes, once and with at most the note's amount.",
+  (conflicts) => ({ conflicts }),
 );

@@ -1,9 +1,8 @@
 /**
  * Finds the credit notes of a fee run for which no manager has said how much is a discount, and applies the answers to
- * the run's invoices. An answer replaces what earlier corrections have guessed. This file does not access the database.
+ * the run's invoices. An answer replaces what earlier releases have guessed. This file does not access the database.
  */
 import { NO_CONFIRMED_NOTES } from "./check-invoices.ts";
-import { sumNotes } from "./credit-notes.ts";
 import type { ReplacedInvoice } from "./rebates.ts";
 import type { CreditNote, FeeInvoice } from "./unit-history.ts";
 
@@ -21,13 +20,20 @@ export interface NoteQuestion {
   answered?: RunInvoices;
 }
 
-const toPayerKey = ({ unitId, accountId }: FeeInvoice): string =>
+/** Returns pairs of a credit note's id and its discount in minor units. */
+export const parseDiscounts = (discounts: readonly string[] = []): [string, number][] =>
+  discounts.map((answer) => {
+    const [id = "", amount] = answer.split(":");
+    return [id, Number(amount)];
+  });
+
+export const toPayerKey = ({ unitId, accountId }: FeeInvoice): string =>
   `${unitId}/${accountId}`;
 
 /**
  * Returns those of a payer's replaced invoices whose discount rests on a guess, or none if every credit note has an
- * answer. An answer without `askAllNotes` also covered the notes that its invoice had inherited, and was stored only as
- * a difference to the guess. So if any guess is replaced, that answer must be given again.
+ * answer. In earlier releases, an answer could also cover the notes that its invoice had inherited, and was stored
+ * only as a difference to the guess. So if any guess is replaced, that answer must be given again.
  * @param invoices the payer's replaced invoices, oldest first
  */
 function listGuessedInvoices(invoices: readonly ReplacedInvoice[]): ReplacedInvoice[] {
@@ -54,7 +60,7 @@ function confirmNotes(
 ) {
   const confirmedNotes = {
     ids: [...before.ids, ...notes.map(({ id }) => id)],
-    amount: before.amount + sumNotes(notes),
+    amount: notes.reduce((sum, { amount }) => sum + amount, before.amount),
     discount: notes.reduce(
       (sum, { id }) => sum + (discounts.get(id) ?? 0),
       before.discount,

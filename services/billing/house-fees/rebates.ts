@@ -12,8 +12,28 @@ import type { BillableUnit, CreditNote, FeeInvoice } from "./unit-history.ts";
 
 /** The discount that the credit notes of a fee invoice have granted to its payer. */
 export interface GrantedDiscount
-  extends Pick<InvoiceDoc, "mistake" | "undecidedNoteIds" | "isDiscountConfirmed"> {
+  extends Pick<InvoiceDoc, "mistake" | "isDiscountConfirmed"> {
   granted: number;
+}
+
+/**
+ * Returns the discount that a wrong invoice passes on to the invoices that replace it. A credit note counts only with
+ * the discount that a manager has confirmed.
+ */
+export function findGrantedDiscount(
+  { unitId, accountId, number, rebate = 0, confirmedNotes }: FeeInvoice,
+  replacedInvoices: readonly ReplacedInvoice[],
+): GrantedDiscount {
+  if (number === null) return { granted: 0 };
+  // Release 1.3.0 did not store a discount on the replaced invoice. If no such invoice is found, the amount is taken
+  // from this invoice's rebate.
+  const hasPredecessor = replacedInvoices.some(
+    (replaced) => replaced.unitId === unitId && replaced.accountId === accountId,
+  );
+  return {
+    granted: (hasPredecessor ? 0 : rebate) + (confirmedNotes?.discount ?? 0),
+    ...(confirmedNotes && { isDiscountConfirmed: true }),
+  };
 }
 
 export interface ReplacedInvoice extends FeeInvoice, GrantedDiscount {
@@ -27,7 +47,7 @@ export interface ReplacedInvoice extends FeeInvoice, GrantedDiscount {
 }
 
 /** Returns the days of an invoice that its payer does not owe, for example the days after a sale. */
-export function listRemovedDays(
+function listRemovedDays(
   { holders, joint: jointHolders = [], inUse }: BillableUnit,
   invoice: FeeInvoice,
 ): Span[] {
@@ -125,22 +145,6 @@ export class Rebates {
     return (this.#entries.get(unitId) ?? []).filter(({ invoice }) =>
       findChargedHolders(invoice, [...holders, ...jointHolders]).includes(holder),
     );
-  }
-
-  /**
-   * Returns how much of the invoice's credit notes is not carried over to the new invoices. That part refunded days
-   * which the payer doesn't owe, and which the new invoices leave out anyway. Call `add` for the invoice first.
-   * @throws the errors of `priceDays`
-   */
-  findSetOff(invoice: FeeInvoice, { granted, mistake }: GrantedDiscount): number {
-    const { unitId, accountId, rebate = 0 } = invoice;
-    const unit = this.#units.get(unitId);
-    const payerEntries = (this.#entries.get(unitId) ?? []).filter(
-      (entry) => entry.invoice.accountId === accountId,
-    );
-    if (!unit || !payerEntries.some((entry) => entry.mistake)) return 0;
-    const totalCredit = rebate + granted + (mistake?.amount ?? 0);
-    return Math.max(0, totalCredit - Math.max(0, this.#sumRemaining(unit, payerEntries)));
   }
 
   /**

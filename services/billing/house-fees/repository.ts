@@ -104,7 +104,6 @@ const loadNotes = (
           "lines.text": 1,
           total: 1,
           isMistake: 1,
-          createdAt: 1,
         },
         sort: { _id: 1 },
       },
@@ -141,18 +140,12 @@ export async function loadActiveInvoices(
     $in.length > 0 ? await loadNotes(invoices, { "subject.id": { $in } }) : [];
   const byInvoice = Map.groupBy(notes, ({ corrects }) => corrects?.id);
   return docs.flatMap(toFeeInvoice).map((invoice) => {
-    const invoiceNotes = byInvoice.get(invoice._id) ?? [];
-    const openNotes = omitConfirmed(invoiceNotes, invoice);
+    const openNotes = omitConfirmed(byInvoice.get(invoice._id) ?? [], invoice);
     const goodwill = openNotes.reduce(
       (sum, note) => sum + (note.isMistake ? 0 : note.total),
       0,
     );
-    return {
-      ...invoice,
-      goodwill,
-      notes: openNotes.map(toNote),
-      creditedAt: invoiceNotes.at(-1)?.createdAt,
-    };
+    return { ...invoice, goodwill, notes: openNotes.map(toNote) };
   });
 }
 

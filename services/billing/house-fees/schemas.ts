@@ -36,9 +36,10 @@ const planFields = {
     "What the amount applies to: each unit, the whole building (split by shares), or one square metre.",
   ),
   amount: Type.Integer({
-    minimum: 1,
+    minimum: 0,
     maximum: MAX_AMOUNT,
-    description: "The amount per period in minor units, tax included.",
+    description:
+      "The amount per period in minor units, tax included. With 0, only units with their own amount are charged.",
   }),
   taxRate: Type.Optional(TaxRate),
   taxCategory: Type.Optional(taxCategory),
@@ -256,13 +257,13 @@ export const PreviewSchema = Type.Object({
   open: Type.Array(OpenUnitSchema),
 });
 
-const noteFields = {
+const NoteSchema = Type.Object({
   id: Id,
   number: Type.String(),
   text: Type.String(),
   amount: Amount,
   isMistake: Type.Boolean(),
-};
+});
 
 export const correctionFields = {
   corrections: Type.Array(
@@ -277,48 +278,26 @@ export const correctionFields = {
         Amount,
         "The part of the invoice that credit notes have already cancelled, including tax.",
       ),
-      setOff: Type.Optional(
-        described(
-          Amount,
-          "How much of the credit notes is used up, because it was for days that the payer does not owe.",
-        ),
-      ),
       removedDays: Type.Optional(
         Type.Array(Type.Pick(ChargeSchema, ["from", "to"]), {
-          description:
-            "The days that the payer does not owe. This field is present only together with `creditNotes`.",
+          description: "The days that the payer does not owe.",
         }),
       ),
       notes: Type.Optional(
-        Type.Array(Type.Object(noteFields), {
+        Type.Array(NoteSchema, {
           description:
             "Ask the manager how much of each credit note is a discount on top of the right fee, and send that as `discounts`.",
         }),
       ),
-      creditNotes: Type.Optional(
-        Type.Array(
-          Type.Object({
-            ...noteFields,
-            isUsed: Type.Boolean({
-              description:
-                "Whether the credit note counts as making up for `removedDays`.",
-            }),
-          }),
-          {
-            deprecated: true,
-            description:
-              "Use `notes` instead. These are the credit notes for `usedNoteIds` and `keptNoteIds`, which say whether each was for `removedDays`.",
-          },
-        ),
-      ),
       isUnchanged: Type.Optional(
         Type.Boolean({
           description:
-            "Only with `askAllNotes`: the invoice is listed for its `notes`, and is not replaced unless their `discounts` change an amount.",
+            "The invoice is listed for its `notes`, and is not replaced unless their `discounts` change an amount.",
         }),
       ),
       recharges: Type.Array(ChargeSchema, {
-        description: "The charges that replace the wrong invoice.",
+        description:
+          "The charges that replace the wrong invoice. A credit note is deducted only once `discounts` answers for it.",
       }),
       byHand: Type.Optional(
         Type.Array(

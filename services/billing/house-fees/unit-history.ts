@@ -189,23 +189,6 @@ export const existsOnDay = (
   day: string,
 ): boolean => !isRetired || (!!lastDay && day <= lastDay);
 
-/** Returns the unit with only those changes in its history that had been entered by `time`. */
-export function withoutLaterChanges(unit: BillableUnit, time: Date): BillableUnit {
-  if (!unit.history) return unit;
-  const truncateHistory = <T>({ first, changes }: FeeHistory<T>): FeeHistory<T> => ({
-    first,
-    changes: changes.filter(({ at }) => at <= time.toISOString()),
-  });
-  const { inUse, share, listedShare, area } = unit.history;
-  const history = {
-    inUse: truncateHistory(inUse),
-    share: truncateHistory(share),
-    listedShare: truncateHistory(listedShare),
-    area: truncateHistory(area),
-  };
-  return { ...unit, history };
-}
-
 /** The data that a unit's charges depend on. */
 export interface BillableUnit {
   unitId: string;
@@ -260,8 +243,6 @@ export interface FeeInvoice extends InvoiceAddressee {
    * manager has said whether they are a discount.
    */
   notes?: readonly CreditNote[];
-  /** When the invoice's latest credit note was created. */
-  creditedAt?: Date | undefined;
   rebate?: number;
   createdAt?: Date;
   /** When these days were first invoiced. For a replacement, this is when the replaced invoice was issued. */

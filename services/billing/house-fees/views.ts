@@ -17,7 +17,7 @@ export const viewCorrection =
     listManualInvoices: (correction: Correction) => InvoiceDoc[],
   ) =>
   (correction: Correction) => {
-    const { invoice, unitName, setOff = 0, question, notes, recharges, run } = correction;
+    const { invoice, unitName, removedDays, notes, recharges, run } = correction;
     const { _id: invoiceId, number, unitId, payerId, buyer, period, total } = invoice;
     return {
       runId: run._id,
@@ -25,9 +25,8 @@ export const viewCorrection =
       number,
       charged: { unitId, unitName, payerId, name: buyer.name, ...period, amount: total },
       credited: invoice.credited ?? 0,
-      ...(setOff > 0 && { setOff }),
       ...(correction.isUnchanged && { isUnchanged: true }),
-      ...question,
+      ...(removedDays?.[0] && { removedDays }),
       ...(notes?.[0] && { notes }),
       recharges: recharges.map(viewCharge(names)),
       byHand: listManualInvoices(correction).map((manualInvoice) => ({

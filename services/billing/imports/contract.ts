@@ -44,7 +44,7 @@ const signOptions = {
 const warnings = Type.Optional(
   described(
     RejectedSchema,
-    "Warnings about columns that were not understood, but may say which amounts are credit.",
+    "In a dry run, the columns that may say which amounts are credit. The import is rejected until the request explains or ignores them.",
   ),
 );
 const balanceOptions = {
@@ -64,7 +64,7 @@ const balanceOptions = {
   replace: Type.Optional(
     described(
       Type.Boolean(),
-      "If true, an existing opening balance that differs from the file is reversed and replaced. Otherwise the file is rejected.",
+      "If true, an existing opening balance that differs from the file is reversed and replaced, if the file has all units of its payer. Otherwise the file is rejected.",
     ),
   ),
   ...commonOptions,

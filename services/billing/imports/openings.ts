@@ -1,6 +1,7 @@
 /** Compares the opening balances in a spreadsheet with the stored opening balances, and books the differences. */
 import type { Tx } from "#backbone";
-import { inChunks, newId } from "#backbone/basics";
+import { type FieldError, inChunks, newId } from "#backbone/basics";
+import { createFinding } from "#shared/tables/findings";
 import { type Entry, postEntries } from "../ledger/postings.ts";
 import type { AccountBook } from "../payers/book.ts";
 import { commitAccountBook } from "../payers/commit-book.ts";
@@ -13,6 +14,7 @@ import {
 } from "../payers/item.ts";
 import { loadAllocations, loadItems } from "../payers/load.ts";
 import type { PayerRow } from "./opening-payers.ts";
+import type { Unit } from "./unit-sheet.ts";
 
 type OpeningFields = Pick<ItemDoc, "buildingId" | "day" | "currency">;
 
@@ -71,6 +73,36 @@ export async function compareOpeningBalances(
       storedItems,
       isChanged: !hasSameSum && !hasItemForEachRow(storedItems, rows, day),
     };
+  });
+}
+
+/**
+ * Returns an error for each stored balance that the file must not change. A stored balance is the sum for all of its
+ * payer's units, so replacing it with the rows of only some units would erase the others' part.
+ * @param omittedUnits the building's units for which the file has no amount
+ */
+export function findConflicts(
+  accountBook: AccountBook,
+  changedBalances: readonly OpeningBalance[],
+  omittedUnits: readonly Unit[],
+  replace = false,
+): FieldError[] {
+  const namesById = new Map(omittedUnits.map(({ unitId, name }) => [unitId, name]));
+  return changedBalances.flatMap(({ accountId, rows, storedItems }): FieldError[] => {
+    const { unitIds } = accountBook.accounts.get(accountId);
+    const units = unitIds.flatMap((id) => namesById.get(id) ?? []).join(", ");
+    if (storedItems.length === 0 || (replace && !units)) return [];
+    const finding = replace
+      ? createFinding(
+          "BALANCE_INCOMPLETE",
+          `would replace a balance that is also for ${units}; add a row for each of these units, with 0 if nothing is owed`,
+          { units },
+        )
+      : createFinding(
+          "BALANCE_DIFFERS",
+          "differs from the payer's opening balance in amount or day; send replace=true to correct that",
+        );
+    return [{ path: `line ${rows[0]?.line}, column amount`, ...finding }];
   });
 }
 

@@ -10,9 +10,9 @@ import { MAX_SHEET_ROWS } from "./schemas.ts";
 import {
   applySign,
   applySignWords,
+  askAboutSigns,
   checkSigns,
   DIRECTION_COLUMN,
-  findSignWarnings,
   parseSign,
   UNKNOWN_SIDE,
 } from "./signs.ts";
@@ -210,13 +210,13 @@ export async function readBalances(
     const side = hasBothSides ? 0 : parseSide(direction, debt === undefined ? -1 : 1);
     return Math.abs(net) * side || net;
   }
-  const warnings = findSignWarnings(sheet);
-  return resolveUnits({ ...sheet, warnings }, building, (values) => {
+  const balances = resolveUnits(sheet, building, (values) => {
     const { amount, direction } = values;
     if (amount === undefined) return computeNetDebt(values);
     if (amount === 0 || !hasDirection) return sign * amount;
     return Math.abs(amount) * parseSide(direction, sign) || undefined;
   });
+  return { ...balances, warnings: askAboutSigns(sheet, input.dryRun) };
 }
 
 /**

@@ -18,9 +18,9 @@ import { MAX_CHARGE_TEXT, MAX_CHARGES } from "./schemas.ts";
 import {
   applySign,
   applySignWords,
+  askAboutSigns,
   checkSigns,
   DIRECTION_COLUMN,
-  findSignWarnings,
   UNKNOWN_SIDE,
 } from "./signs.ts";
 import {
@@ -89,11 +89,7 @@ export async function readCharges(
   const openedSheet = applySignWords(rawSheet, input, building);
   const { rows, lines: _, ...sheet } = openedSheet;
   const findUnit = createUnitFinder(building.units);
-  const result: Sheet<ChargeRow> = {
-    ...sheet,
-    rows: [],
-    warnings: findSignWarnings(openedSheet),
-  };
+  const result: Sheet<ChargeRow> = { ...sheet, rows: [] };
   for (const row of rows) {
     const { line, values } = row;
     if (values.amount === 0) {
@@ -112,7 +108,7 @@ export async function readCharges(
       result.rows.push(buildChargeRow(row, unit, amount));
   }
   checkSigns(openedSheet, result.rows);
-  return result;
+  return { ...result, warnings: askAboutSigns(openedSheet, input.dryRun) };
 }
 
 function findRowFaults(

@@ -1,6 +1,6 @@
 /**
  * Handles spreadsheet columns that say whether an amount is a debt or credit. A recognised column determines the
- * amount's sign. An unrecognised column that looks like one causes an error or a warning. The functions are pure.
+ * amount's sign. An unrecognised column that looks like one is a question that the import must answer. The functions are pure.
  */
 import { excerpt, InvalidInputError } from "#backbone/basics";
 import { isBlankMarker } from "#shared/tables/cells";
@@ -151,11 +151,11 @@ interface UnsignedRow {
 }
 
 /**
- * Warns of columns that may mark some amounts as credit with words that the import doesn't recognise. If no amount is
- * negative, an unrecognised column with exactly two distinct values, such as "yes" and "no", gets a warning. There is
- * no warning if the user has ignored the column or explained its words.
+ * Finds the columns that may mark some amounts as credit with words that the import doesn't recognise. If no amount is
+ * negative, an unrecognised column with exactly two distinct values, such as "yes" and "no", is one, unless the user has
+ * ignored the column or explained its words.
  */
-export function findSignWarnings({
+function findSignQuestions({
   table,
   lines,
   rows,
@@ -201,5 +201,22 @@ export function findSignWarnings({
         { column, heading, words },
       ),
     };
+  });
+}
+
+/**
+ * Rejects a sheet with a column that may say which amounts are credit.
+ * @returns the questions about such columns in a dry run, which shows them as warnings
+ * @throws InvalidInputError
+ */
+export function askAboutSigns(
+  sheet: OpenedSheet<UnsignedRow>,
+  dryRun = false,
+): Sheet<unknown>["faults"] {
+  const errors = findSignQuestions(sheet);
+  if (dryRun || !errors[0]) return errors;
+  throw new InvalidInputError(`The table's ${errors[0].path} ${errors[0].message}.`, {
+    errors,
+    table: sheet.table,
   });
 }

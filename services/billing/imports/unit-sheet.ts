@@ -33,6 +33,7 @@ const UNKNOWN_UNIT = createFinding(
 export interface SheetInput<C extends Columns> extends TableOptions, SignWords {
   rows?: readonly Row<C>["values"][] | undefined;
   csv?: string | undefined;
+  dryRun?: boolean | undefined;
   /** The content of the uploaded file, encoded in base64. */
   file?: string | undefined;
 }
@@ -87,7 +88,7 @@ export const AMBIGUOUS_AMOUNT_COLUMN = createFinding(
  * @throws InvalidInputError, MalformedBodyError, TooMuchWorkError
  */
 export async function openSheet<C extends Columns>(
-  { rows, csv, file, ...options }: SheetInput<C>,
+  { rows, csv, file, dryRun: _, ...options }: SheetInput<C>,
   { currency, timeZone, now, layouts }: BuildingInfo,
   {
     maxRows,

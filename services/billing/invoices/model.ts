@@ -100,13 +100,13 @@ export interface InvoiceDoc extends ResourceDoc {
    */
   granted?: number;
   /**
-   * Set on a replaced fee invoice whose credit notes refunded days that the payer doesn't owe. `amount` is that refund,
-   * and `price` is what all days of the invoice cost at that time.
+   * Set by earlier releases on a replaced fee invoice whose credit notes refunded days that the payer doesn't owe.
+   * `amount` is that refund, and `price` is what all days of the invoice cost at that time.
    */
   mistake?: { amount: number; price: number };
   /**
-   * Set on a replaced fee invoice: the credit notes for which no manager has said whether they are a discount. A later
-   * correction asks the manager about them.
+   * Set by earlier releases on a replaced fee invoice: the credit notes for which no manager has said whether they are
+   * a discount. A later correction asks the manager about them.
    */
   undecidedNoteIds?: string[];
   /** Set if a manager has entered the discounts that make up `granted`, so that the amount is not a guess. */

@@ -76,14 +76,11 @@ export async function checkNotDuplicate(
   tx: Tx<"billing">,
   accountBook: AccountBook,
   item: ItemDoc,
-  { separate, checkRecorded }: { separate?: boolean; checkRecorded?: boolean },
+  { separate }: { separate?: boolean },
   isSeparatePayment: (similarItem: ItemDoc) => Promise<boolean> = async () => false,
 ): Promise<void> {
   if (separate) return;
   await checkNotInStatement(tx, accountBook, item);
-  // The comparison with other recorded payments is optional. Equal instalments are common, so it is useful only for a
-  // client that can ask the user to confirm.
-  if (!checkRecorded) return;
   const { accountId, kind, amount, currency, way: paymentMethod, day } = item;
   const similarItems = await items(tx)
     .find({

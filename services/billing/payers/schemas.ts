@@ -25,10 +25,7 @@ export const Separate = Type.Optional(
   }),
 );
 export const CheckRecorded = Type.Optional(
-  Type.Boolean({
-    description:
-      "Rejects the request if the same amount with the same `way` was already recorded for this payer within three days, so that you can ask the user. `separate` overrides this check.",
-  }),
+  Type.Boolean({ deprecated: true, description: "Has no effect." }),
 );
 const MAX_IBANS = 20;
 

@@ -39,7 +39,12 @@ async function issueInvoice(line: object = {}): Promise<Body> {
   return post(200, `/invoices/${id}/issue`);
 }
 const payCash = ({ id }: Body, day: string) =>
-  post(201, `/invoices/${id}/receipts`, { way: "cash", day, amount: 1_000 });
+  post(201, `/invoices/${id}/receipts`, {
+    way: "cash",
+    day,
+    amount: 1_000,
+    separate: true,
+  });
 
 describe("bookkeeping journal", () => {
   it("each exported line names its document, payer, flat and configured account number", async () => {

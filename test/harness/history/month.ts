@@ -211,5 +211,6 @@ async function simulateFees(
       way: "cash",
       day: formatToday(),
       amount: outstanding,
+      separate: true,
     });
 }

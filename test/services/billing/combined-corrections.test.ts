@@ -17,7 +17,13 @@ const call = billing.as(newActor("admin"));
 const reason = "The wrong file";
 const withdraw = ({ id }) => call("billing.withdrawStatement", { id, reason });
 const payCash = (id, amount, on = day()) =>
-  call("billing.createAccountReceipt", { id, way: "cash", day: on, amount });
+  call("billing.createAccountReceipt", {
+    id,
+    way: "cash",
+    day: on,
+    amount,
+    separate: true,
+  });
 const readStatement = (id, more = {}) =>
   call("billing.getAccountStatement", { id, ...more });
 const loadOpenAmounts = (...invoiceList) =>

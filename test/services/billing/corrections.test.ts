@@ -42,6 +42,7 @@ async function openWithDebt() {
         way: "cash",
         day: on,
         amount,
+        separate: true,
       }),
     writeOff: (more: object = {}) =>
       asManager("billing.createWriteOff", { id: accountId, day: day(), reason, ...more }),

@@ -85,7 +85,7 @@ it.each([
   },
 );
 
-it("with askAllNotes, an answer also corrects an invoice that stays right in its days, while other days are added", async () => {
+it("an answer also corrects an invoice that stays right in its days, while other days are added", async () => {
   const house = await openHouse({ payer: "tenant", amount: 31_000 });
   const { contactId: id } = await house.addFlat("A1", { name: "Ann" });
   await house.charge("2025-03");
@@ -98,9 +98,7 @@ it("with askAllNotes, an answer also corrects an invoice that stays right in its
     reason: "Agreed",
   });
   await records("updateContact", { id, to: "2025-03-29" });
-  expect(
-    await correctAll(house, new Map([[note.id, 1_000]]), { askAllNotes: true }),
-  ).toEqual([note.id]);
+  expect(await correctAll(house, new Map([[note.id, 1_000]]))).toEqual([note.id]);
   expect(await house.balances()).toEqual(["Ann 28000"]);
 });
 
@@ -124,29 +122,11 @@ it("rejects a fee correction if a credit note's discount is missing, is given tw
     { discounts: [] },
     { discounts: [`${id}:501`] },
     { discounts: [`${id}:0`, `${id}:1`] },
-    { discounts: [`${id}:0`], keptNoteIds: [id] },
+    { discounts: [`${id}:0`, `${invoice.id}:0`] },
   ])
     await expect(house.correct(answers)).rejects.toMatchObject({
       code: "NOTE_ANSWER_INVALID",
     });
-});
-
-it("a discount entered by the manager replaces the discount that an earlier fee correction assumed", async () => {
-  const house = await openHouse({ payer: "tenant" });
-  const { contactId: id } = await house.addFlat("A1", { name: "Ann" });
-  await house.charge("2025-03");
-  const [invoice] = await house.invoices();
-  const note = await bill("creditInvoice", {
-    id: invoice.id,
-    amount: 3_000,
-    reason: "Agreed",
-  });
-  await records("updateContact", { id, to: "2025-03-20" });
-  await house.correct();
-  expect(await house.balances()).toEqual(["Ann 17000"]);
-  await records("updateContact", { id, to: "2025-03-15" });
-  expect(await correctAll(house, new Map([[note.id, 1_000]]))).toEqual([note.id]);
-  expect(await house.balances()).toEqual(["Ann 14000"]);
 });
 
 const day = fc.integer({ min: 2, max: 30 });
@@ -201,9 +181,9 @@ function computeDebts({ basis, amount, lastDay, shareFrom, notes }) {
   ];
 }
 
-it.each(histories.map((history, index) => [...history, index % 2 === 1]))(
-  "with a fee plan by %s, both tenants' debts match an independent day-by-day calculation after the changes %j and %j (askAllNotes: %s)",
-  async (basis, first, steps, askAllNotes) => {
+it.each(histories)(
+  "with a fee plan by %s, both tenants' debts match an independent day-by-day calculation after the changes %j and %j",
+  async (basis, first, steps) => {
     const facts = {
       basis,
       amount: 62_000,
@@ -222,7 +202,7 @@ it.each(histories.map((history, index) => [...history, index % 2 === 1]))(
     const toDate = (day) => `2025-03-${String(day).padStart(2, "0")}`;
     async function correct(more = {}) {
       const discounts = new Map(facts.notes.map(({ id, discount }) => [id, discount]));
-      for (const id of await correctAll(house, discounts, { ...more, askAllNotes })) {
+      for (const id of await correctAll(house, discounts, more)) {
         const note = facts.notes.find((note) => note.id === id);
         expect(note.wasAsked).toBeUndefined();
         note.wasAsked = true;

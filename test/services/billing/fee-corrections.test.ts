@@ -194,9 +194,8 @@ describe("fee corrections with credit notes and write-offs", () => {
     bill("createWriteOff", { id, invoiceId, day: billing.day(), reason: "Hopeless" });
   async function sell(house, from = "2025-03-11") {
     await house.change({ name: "Bert", from });
-    await house.correct();
+    await house.answer();
   }
-  const findNoteId = async (house) => (await house.corrections())[0].creditNotes[0].id;
   async function undoSale(house) {
     await house.change({ name: "Ann", from: null });
     await house.correct();
@@ -212,113 +211,42 @@ describe("fee corrections with credit notes and write-offs", () => {
     expect(await house.balances()).toEqual(["Ann 16000", "Bert 0"]);
   });
 
-  it.each([
-    [21_000, 0, [10_000, 10_000, 5_000, 10_000], [11_000, 10_000]],
-    [21_000, 500, [9_500, 9_500, 4_500, 9_500], [11_000, 10_000]],
-    [3_000, 0, [20_000, 10_000, 5_000, 28_000], [3_000]],
-  ])(
-    "when a move-out shortens the fee, a credit note of %d for the mistake is offset and a goodwill note of %d is kept",
-    async (mistake, goodwill, owed, setOffs) => {
+  it.each([true, false])(
+    "changes nothing until the manager has said how much of a credit note is a discount (marked as a mistake: %s)",
+    async (isMistake) => {
       const house = await openCharged({ name: "Ann" }, { payer: "tenant" });
-      await credit(house, mistake, true);
-      const answers = { usedNoteIds: [] };
-      if (goodwill) await credit(house, goodwill);
-      for (const [index, to] of [
-        "2025-03-20",
-        "2025-03-10",
-        "2025-03-05",
-        null,
-      ].entries()) {
-        await house.change({ to });
-        if (index === 0) answers.usedNoteIds = [await findNoteId(house)];
-        expect((await house.corrections(answers))[0].setOff).toBe(setOffs[index]);
-        await house.correct(answers);
-        expect([await house.balances(), (await house.preview(MARCH)).missing]).toEqual([
-          [`Ann ${owed[index]}`],
-          [],
-        ]);
-      }
-    },
-  );
-
-  /** Opens a rented flat whose fee for March is €930. The days after the 20th cost €330 of that. */
-  const openRented = () =>
-    openCharged({ name: "Ann" }, { payer: "tenant", amount: 93_000 });
-
-  it.each([
-    [5_000, true, undefined, 60_000],
-    [5_000, true, "keptNoteIds", 55_000],
-    [5_000, false, undefined, 55_000],
-    [33_000, true, undefined, 60_000],
-    [32_999, true, undefined, 60_000],
-    [33_000, false, undefined, 27_000],
-    [33_000, true, "keptNoteIds", 27_000],
-    [33_000, false, "usedNoteIds", 60_000],
-    [5_000, true, "usedNoteIds", 60_000],
-  ])(
-    "after a move-out, a credit note of %d (mistake: %s) that the manager lists in %s leaves %d to pay",
-    async (amount, isMistake, answer, owed) => {
-      const house = await openRented();
-      await credit(house, amount, isMistake);
-      await house.change({ to: "2025-03-20" });
-      const answers = answer ? { [answer]: [await findNoteId(house)] } : {};
-      expect(await house.corrections(answers)).toMatchObject([
+      const { id } = await credit(house, 21_000, isMistake);
+      await house.change({ to: "2025-03-10" });
+      expect(await house.corrections()).toMatchObject([
         {
-          removedDays: [{ from: "2025-03-21", to: "2025-03-31" }],
-          creditNotes: [{ text: "Agreed", amount, isMistake, isUsed: owed === 60_000 }],
-          recharges: [{ amount: owed }],
+          removedDays: [{ from: "2025-03-11", to: "2025-03-31" }],
+          notes: [{ id, text: "Agreed", amount: 21_000, isMistake }],
+          recharges: [{ amount: 10_000 }],
         },
       ]);
-      await house.correct(answers);
-      expect(await house.balances()).toEqual([`Ann ${owed}`]);
+      for (const params of [{}, { askAllNotes: false }])
+        await expect(house.correct(params)).rejects.toMatchObject({
+          code: "NOTE_ANSWER_INVALID",
+          data: { conflicts: [{ id }] },
+        });
+      expect(await house.invoices()).toMatchObject([{ id: house.invoiceId }]);
+      await house.correct({ discounts: [`${id}:2000`] });
+      expect(await house.balances()).toEqual(["Ann 8000"]);
     },
   );
 
-  it("offsets two credit notes that together refunded the days that are no longer charged", async () => {
-    const house = await openRented();
-    for (const amount of [15_000, 16_000]) await credit(house, amount, true);
-    await house.change({ to: "2025-03-20" });
-    await house.correct();
-    expect(await house.balances()).toEqual(["Ann 60000"]);
-  });
-
-  it("offsets only one of two credit notes that each equal the price of the days that are no longer charged", async () => {
-    const house = await openRented();
-    for (const _ of [1, 2]) await credit(house, 33_000, true);
-    await house.change({ to: "2025-03-20" });
-    await house.correct();
-    expect(await house.balances()).toEqual(["Ann 27000"]);
-  });
-
-  it("keeps asking whether to offset a replaced invoice's credit note until the manager has decided", async () => {
-    const house = await openRented();
-    await credit(house, 33_000);
-    await credit(house, 5_000);
-    await house.change({ to: "2025-03-25" });
-    const [{ creditNotes }] = await house.corrections();
-    await house.correct({ keptNoteIds: [creditNotes[1].id] });
-    await house.change({ to: "2025-03-20" });
-    expect(await house.corrections()).toMatchObject([{ creditNotes: [creditNotes[0]] }]);
-    await house.correct({ usedNoteIds: [creditNotes[0].id] });
-    expect(await house.balances()).toEqual(["Ann 37000"]);
-  });
-
-  it("asks about credit notes only if charged days are removed, and rejects invalid or contradictory answers", async () => {
-    const house = await openRented();
-    await credit(house, 5_000, true);
-    await bill("updatePlan", { id: house.planId, amount: 90_000 });
-    expect((await house.corrections({ runId: house.runId }))[0]).not.toHaveProperty(
-      "creditNotes",
-    );
-    await house.change({ to: "2025-03-20" });
-    const ids = [await findNoteId(house)];
-    for (const answers of [
-      { usedNoteIds: [house.invoiceId] },
-      { usedNoteIds: ids, keptNoteIds: ids },
-    ])
-      await expect(house.correct(answers)).rejects.toMatchObject({
-        code: "NOTE_ANSWER_INVALID",
-      });
+  it("needs the answer even if the request names only an invoice with which the question is not listed", async () => {
+    const house = await openCharged({ name: "Ann" }, { payer: "tenant" });
+    for (const to of ["2025-03-10", null]) {
+      await house.change({ to });
+      await house.correct();
+    }
+    const { id: invoiceId } = (await house.invoices())[1];
+    await credit({ invoiceId }, 1_000);
+    await house.change({ to: "2025-03-05" });
+    await expect(house.correct({ invoiceIds: [invoiceId] })).rejects.toMatchObject({
+      code: "NOTE_ANSWER_INVALID",
+    });
   });
 
   it.each([true, false])(
@@ -328,7 +256,7 @@ describe("fee corrections with credit notes and write-offs", () => {
       if (isFirst) await credit(house, 25_000, true);
       await remove(house.unitId, { lastDay: "2025-03-10" });
       if (!isFirst) await credit(house, 25_000, true);
-      await house.correct({ usedNoteIds: [await findNoteId(house)] });
+      await house.answer(() => 4_000);
       expect(await house.balances()).toEqual(["Ann 6000"]);
     },
   );
@@ -338,7 +266,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     await credit(house, 1_000);
     await writeOff(house);
     await remove(house.unitId, { lastDay: "2025-02-28" });
-    await house.correct();
+    await house.answer();
     await records("restoreUnit", { id: house.unitId });
     await house.charge(MARCH);
     expect(await house.invoices()).toMatchObject([{ total: 30_000, writtenOff: 30_000 }]);
@@ -346,16 +274,16 @@ describe("fee corrections with credit notes and write-offs", () => {
   });
 
   it.each([
-    [31_000, "Ann 37000"],
-    [34_000, "Ann 40000"],
+    [31_000, 3_000, "Ann 37000"],
+    [34_000, 0, "Ann 40000"],
   ])(
     "a credit note on a fee of %d still applies after a price increase, unless it only corrected an overcharge",
-    async (amount, owed) => {
+    async (amount, discount, owed) => {
       const house = await openCharged({ name: "Ann" }, { amount });
       await bill("updatePlan", { id: house.planId, amount: 31_000 });
       await credit(house, 3_000, true);
       await bill("updatePlan", { id: house.planId, amount: 40_000 });
-      await house.correct({ runId: house.runId });
+      await house.answer(() => discount, { runId: house.runId });
       expect(await house.balances()).toEqual([owed]);
     },
   );

@@ -83,6 +83,30 @@ it("the check before closing a period warns of a flat without a payer, unless th
   expect((await check()).unchargedFees).toEqual([]);
 });
 
+it("the check before closing a period warns of its fees that were issued after its last day", async () => {
+  const { id, asManager, plan, check, draft, issue } = await openWithPlan();
+  await issue(await draft());
+  expect(await check(day())).toMatchObject({ laterFees: [] });
+  expect(
+    await asManager("billing.closePeriod", { id, until: "2026-03-31" }),
+  ).toMatchObject({
+    warnings: expect.arrayContaining(["fees_booked_later"]),
+    laterFees: [{ planId: plan.id, period, invoices: 1 }],
+  });
+  expect((await check("2026-04-30")).warnings).not.toContain("fees_booked_later");
+});
+
+it("a plan with the amount 0 charges only the flats that have their own amount", async () => {
+  const { asManager, plan, addUnit, preview, setAmount, draft, issue, check } =
+    await openWithPlan();
+  await asManager("billing.updatePlan", { id: plan.id, amount: 0, amountFrom: period });
+  expect(await preview()).toMatchObject({ total: 0, charges: [] });
+  await setAmount(addUnit("A2", { name: "Ben Ash" }), 40);
+  expect((await preview()).charges).toMatchObject([{ name: "Ben Ash", amount: 40 }]);
+  await issue(await draft());
+  expect((await check()).unchargedFees).toEqual([]);
+});
+
 it("the check before closing a period warns of fees made wrong by a change of owner, until they are corrected", async () => {
   const { id, asManager, flat, check, draft, issue } = await openWithPlan();
   await issue(await draft());

@@ -52,7 +52,13 @@ async function openLinked() {
       house.charge(amount, NAME, { buyer: { name: NAME, address: "1 Elm Street, A1" } }),
     chargeTenant: (amount) => house.charge(amount, NAME, { payerId }),
     payCash: (amount) =>
-      asManager("billing.createAccountReceipt", { id, way: "cash", day, amount }),
+      asManager("billing.createAccountReceipt", {
+        id,
+        way: "cash",
+        day,
+        amount,
+        separate: true,
+      }),
     undecided: async () =>
       (await asManager("billing.listPayerLinks", { id: house.id })).items,
     async statements() {

@@ -367,10 +367,10 @@ it("a later payment reduces a write-off, and reversing the payment restores the 
   });
 });
 
-it("with the option checkRecorded, rejects recording a payment or repayment that looks like a duplicate", async () => {
+it("rejects recording a payment or repayment that looks like a duplicate", async () => {
   const { asManager, accountId: id, invoice, charge, end } = await openWithInvoice();
   await end();
-  const cash = { way: "cash", day: day(), amount: 100, checkRecorded: true };
+  const cash = { way: "cash", day: day(), amount: 100 };
   await asManager("billing.createReceipt", { id: invoice.id, ...cash });
   await expectRejection(
     asManager("billing.createReceipt", { id: invoice.id, ...cash }),
@@ -382,11 +382,13 @@ it("with the option checkRecorded, rejects recording a payment or repayment that
   );
   await asManager("billing.createReceipt", { id: (await charge(100)).id, ...cash });
   await asManager("billing.createAccountReceipt", { id, ...cash, separate: true });
-  const { checkRecorded: _, ...instalment } = cash;
-  await asManager("billing.createReceipt", { id: invoice.id, ...instalment });
-  await asManager("billing.createAccountReceipt", { id, ...instalment, amount: 99_000 });
-  for (const separate of [undefined, false])
-    await asManager("billing.createRepayment", { id, ...instalment, separate });
+  await expectRejection(
+    asManager("billing.createReceipt", { id: invoice.id, ...cash, checkRecorded: false }),
+    "RECEIPT_RECORDED",
+  );
+  await asManager("billing.createAccountReceipt", { id, ...cash, amount: 99_000 });
+  for (const separate of [undefined, true])
+    await asManager("billing.createRepayment", { id, ...cash, separate });
   await expectRejection(
     asManager("billing.createRepayment", { id, ...cash }),
     "RECEIPT_RECORDED",

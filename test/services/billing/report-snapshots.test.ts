@@ -42,7 +42,13 @@ async function openHouse() {
   const house = await billing.openHouse();
   const { id, accountId } = await house.charge(100_000);
   const pay = (amount: number) =>
-    house.asManager("billing.createReceipt", { id, way: "cash", day, amount });
+    house.asManager("billing.createReceipt", {
+      id,
+      way: "cash",
+      day,
+      amount,
+      separate: true,
+    });
   return { ...house, accountId, pay };
 }
 

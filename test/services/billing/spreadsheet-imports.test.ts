@@ -289,9 +289,37 @@ it("importing the same opening balances again changes nothing after two accounts
   });
   for (const file of [csv, "unit,amount\n4,200"])
     expect((await sendBalances(file)).changes).toEqual([]);
+  await expect(
+    sendBalances("unit,amount\n4,250", { replace: true }),
+  ).rejects.toMatchObject({
+    data: { errors: [{ code: "BALANCE_INCOMPLETE", values: { units: "3" } }] },
+  });
   const { changes } = await sendBalances("unit,amount\n3,100\n4,250", { replace: true });
   expect(changes).toMatchObject([{ before: 30_000, amount: 35_000 }]);
   expect((await balances()).receivable).toBe(35_000);
+});
+
+it("the opening balance of an owner of two flats is replaced only by a file that has an amount for both", async () => {
+  const { addUnit, sendBalances, balances } = await openHouse();
+  const userId = newId();
+  billing.users.set(userId, { displayName: "Carl Cedar", email: null });
+  for (const unit of ["3", "G1"]) addUnit(unit, { userId });
+  await sendBalances("unit,amount\n1,10\n3,100\nG1,50");
+  const replace = (rows, more) =>
+    sendBalances(`unit,amount\n${rows}`, { replace: true, ...more });
+  for (const rows of ["3,120", "3,120\nG1,"])
+    expect((await replace(rows, { dryRun: true })).rejected).toMatchObject([
+      {
+        path: "line 2, column amount",
+        code: "BALANCE_INCOMPLETE",
+        values: { units: "G1" },
+      },
+    ]);
+  await expect(replace("3,120")).rejects.toMatchObject({ code: "AMOUNTS_INVALID" });
+  await replace("1,20");
+  expect((await balances()).receivable).toBe(17_000);
+  await replace("3,120\nG1,0");
+  expect((await balances()).receivable).toBe(14_000);
 });
 
 it("negative imported charges become credit notes, which are undone when the fee run is credited", async () => {
@@ -518,7 +546,7 @@ describe("importing a list of charges", () => {
   });
 });
 
-it("warns if a status column may distinguish debts from credits, and remembers how the caller maps it", async () => {
+it("asks if a status column may distinguish debts from credits, and remembers how the caller maps it", async () => {
   const { id, asManager, addUnit } = await billing.openHouse();
   for (const name of ["1", "2"]) addUnit(name, { name: `Owner ${name}` });
   const send = (first, second, options = {}) =>
@@ -533,8 +561,13 @@ it("warns if a status column may distinguish debts from credits, and remembers h
     credit: 0,
     warnings: [{ message: expect.stringContaining('"In credit"') }],
   };
-  expect(await send("In arrears", "In credit")).toMatchObject(expectedWarning);
-  expect(await send("In arrears", "In credit")).toMatchObject(expectedWarning);
+  await expect(send("In arrears", "In credit")).rejects.toMatchObject({
+    status: 422,
+    data: { errors: expectedWarning.warnings },
+  });
+  expect(await send("In arrears", "In credit", { dryRun: true })).toMatchObject(
+    expectedWarning,
+  );
   const answer = {
     columns: "direction:C",
     debtWord: "In arrears",
@@ -549,4 +582,15 @@ it("warns if a status column may distinguish debts from credits, and remembers h
     rejected: [{ code: "BALANCE_SIDE_INVALID" }],
     warnings: [{ code: "SIGNS_POSSIBLE" }],
   });
+});
+
+it("charges with a column that may mark credit are imported only when the request says what it is", async () => {
+  const { id, asManager } = await openHouse();
+  const csv =
+    "unit,text,amount,due,result\n1,Heating,45.00,2026-03-31,To pay\n2,Heating,60.00,2026-03-31,Paid too much";
+  const send = (options) => asManager("billing.importCharges", { id, csv, ...options });
+  await expect(send({ partial: true })).rejects.toMatchObject({
+    data: { errors: [{ code: "SIGNS_POSSIBLE" }] },
+  });
+  expect(await send({ columns: "ignore:E" })).toMatchObject({ added: 2, total: 10_500 });
 });

@@ -66,7 +66,11 @@ const STEPS = {
   cash: async (building, input) =>
     reverse(
       building,
-      await building.asManager("billing.createAccountReceipt", { ...input, way: "cash" }),
+      await building.asManager("billing.createAccountReceipt", {
+        ...input,
+        way: "cash",
+        separate: true,
+      }),
     ),
   repayment: async (building, input) =>
     reverse(
@@ -75,6 +79,7 @@ const STEPS = {
         ...input,
         id: building.bob,
         way: "cash",
+        separate: true,
       }),
     ),
   opening: async (building, input) =>
@@ -94,6 +99,7 @@ const STEPS = {
       ...input,
       id: invoice.id,
       way: "cash",
+      separate: true,
     });
     return () => asManager("billing.reverseReceipt", { id, reason });
   },

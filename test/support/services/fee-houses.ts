@@ -95,6 +95,9 @@ export async function setUpBillingWithResidency() {
         .toReversed();
     const accounts = async () =>
       (await bill("listPayerAccounts", { id })).items.toReversed();
+    const corrections = async (overrides = {}) =>
+      (await bill("listFeeCorrections", { id, ...overrides })).corrections;
+    const correct = (overrides = {}) => bill("correctFees", { id, ...overrides });
     return {
       id,
       planId,
@@ -112,9 +115,15 @@ export async function setUpBillingWithResidency() {
       },
       charge: async (period) => bill("issueRun", { id: (await draft(period)).id }),
       preview: (period) => bill("previewPlan", { id: planId, period }),
-      corrections: async (overrides = {}) =>
-        (await bill("listFeeCorrections", { id, ...overrides })).corrections,
-      correct: (overrides = {}) => bill("correctFees", { id, ...overrides }),
+      corrections,
+      correct,
+      /** Applies the corrections, and answers for each credit note with its discount, by default the whole note. */
+      async answer(getDiscount = (note) => note.amount, overrides = {}) {
+        const discounts = (await corrections(overrides))
+          .flatMap(({ notes = [] }) => notes)
+          .map((note) => `${note.id}:${getDiscount(note)}`);
+        return correct({ ...overrides, discounts });
+      },
       /** Returns the name and balance of each payer account, such as "Ann 31000". */
       balances: async () =>
         (await accounts())

@@ -256,7 +256,7 @@ async function openScenarioHouse(
     async finish() {
       for (const { id: runId, period } of runs)
         if (isOvercharged && (await house.preview(period)).mispriced > 0)
-          await house.correct({ runId });
+          await correct({ runId });
     },
     close: () => bill("closePeriod", { id, until: toDay(CLOSE.until) }),
   };
@@ -277,17 +277,9 @@ async function openScenarioHouse(
     /** Needs no undo, because entering the right last day replaces the wrong one. */
     leaving() {},
   };
-  /**
-   * Applies the offered fee corrections, and tells billing which credit note has already covered the days after the
-   * sale.
-   */
-  async function correct(choice = {}) {
-    const notes = (await house.corrections(choice)).flatMap(
-      ({ creditNotes = [] }) => creditNotes,
-    );
-    const usedNoteIds = notes.flatMap(({ id, text }) => (text === "Sold" ? id : []));
-    await house.correct({ ...choice, usedNoteIds });
-  }
+  /** Applies the offered fee corrections. Only a credit note for goodwill is a discount. */
+  const correct = (choice = {}) =>
+    house.answer(({ text, amount }) => (text === "Goodwill" ? amount : 0), choice);
   return { ...house, correct, steps, undos };
 }
 

@@ -85,6 +85,11 @@ export const CHANGED: readonly AllowedChange[] = [
       "The text of a PDF is read again, in paragraphs, and the search takes only a newer version.",
   },
   {
+    route: /\/period-check$/,
+    field: /^warnings\.length$/,
+    reason: "It also warns of fees that were issued after the last day.",
+  },
+  {
     route: /\/debtors$/,
     field: /^items\[\]\.oldestDueAt$/,
     reason: "It left out opening balances, although they counted as overdue.",

@@ -95,7 +95,7 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
     }
     if (format >= 6) await addIdentities(house, office);
     if (format >= 8) await declareEmergencies(house);
-    if (format >= 9) await leaveQuestionsOpen(house, office);
+    if (format >= 9) await leaveQuestionsOpen(house);
     if (format >= 10) await makePromises(house, office);
     if (format >= 11) await awaitProofs(house, office);
     if (format >= 12) await addJobs(house, office, world);

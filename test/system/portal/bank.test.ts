@@ -61,9 +61,17 @@ describeInChromium("the bank account in the portal", () => {
     await look(page, "bank-check");
     expect((await office.get(`${building}/periods`)).body.items).toEqual([]);
     await dialog.getByRole("link").click();
+    const waitForDryRun = () => page.waitForResponse(/statements\?.*dryRun=true/);
+    await Promise.all([
+      waitForDryRun(),
+      page
+        .locator("[type=file]")
+        .setInputFiles({ name: "other.csv", mimeType: "text/csv", buffer }),
+    ]);
     await press("Withdraw");
     await dialog.getByLabel("Reason").fill("Another house");
-    await submit();
+    // The chosen file is checked again, because it may have conflicted with the withdrawn one.
+    await Promise.all([waitForDryRun(), submit()]);
     await page.getByText("Withdrawn", { exact: true }).waitFor();
     await press("Enter the opening balance");
     await look(page, "bank-opening");

@@ -300,5 +300,12 @@ describeInChromium("occasional billing tasks", () => {
     await submit(page, "Send again");
     await button(page, "Send again").waitFor({ state: "detached" });
     expect(await get(`/payments/${paymentId}`)).toMatchObject({ refundedAmount: 300 });
+
+    await button(page, "Refund").click();
+    await fill(page.getByRole("dialog"), { Amount: "10", Reason: "duplicate" });
+    await button(page, "Refund").click();
+    await page.getByLabel("so that the payer owes €10.00 again").check();
+    await submitDialog(page);
+    expect(await get(`/payments/${paymentId}`)).toMatchObject({ refundedAmount: 1_300 });
   });
 });

@@ -13,12 +13,12 @@ const house = {
   now: new Date("2026-03-01"),
 };
 const READERS = {
-  balances: (input) => readBalances(input, house, "debt"),
+  balances: (input) => readBalances({ ...input, dryRun: true }, house, "debt"),
   fees: (input) => readAmounts(input, house),
   charges: ({ csv, ...options }) => {
     const [head, ...rows] = csv.split("\n");
     const lines = [`${head};text;due`, ...rows.map((row) => `${row};Key;2026-03-31`)];
-    return readCharges({ csv: lines.join("\n"), ...options }, house);
+    return readCharges({ csv: lines.join("\n"), dryRun: true, ...options }, house);
   },
 };
 

@@ -9,18 +9,19 @@ import {
   findCorrections,
   MAX_CORRECTIONS_PER_REQUEST,
 } from "../corrections.ts";
-import { type NoteAnswers, parseDiscounts } from "../credit-notes.ts";
 import { NoteAnswerInvalidError } from "../errors.ts";
 import { loadBuildingContext } from "../load-charging.ts";
 import { loadManualInvoices } from "../manual-invoices.ts";
+import { parseDiscounts } from "../note-questions.ts";
 import { loadPayerNames } from "../run.ts";
 import { viewCorrection } from "../views.ts";
 
-interface CorrectionParams extends NoteAnswers {
+interface CorrectionParams {
   id: string;
   unitId?: string;
   runId?: string;
   invoiceIds?: string[];
+  discounts?: string[];
 }
 
 const buildCorrectionFilter =
@@ -35,33 +36,12 @@ const buildCorrectionFilter =
  */
 async function checkNoteAnswers(
   { db }: LoadContext,
-  { id: buildingId, usedNoteIds, keptNoteIds, discounts }: CorrectionParams,
+  { id: buildingId, discounts }: CorrectionParams,
 ): Promise<void> {
-  const $or = [
-    ...[...new Set(usedNoteIds), ...new Set(keptNoteIds)].map((_id) => ({ _id })),
-    ...parseDiscounts({ discounts }).map(([_id, $gte]) => ({ _id, total: { $gte } })),
-  ];
+  const $or = parseDiscounts(discounts).map(([_id, $gte]) => ({ _id, total: { $gte } }));
   const noteFilter = { $or, buildingId, kind: "credit_note" as const };
   if ($or.length > 0 && (await invoices(db).countDocuments(noteFilter)) < $or.length)
-    throw new NoteAnswerInvalidError();
-}
-
-/**
- * Checks that the request's `discounts` give an amount for every credit note of the invoices to correct, if it has
- * `discounts` or `askAllNotes`. A note can be missing if it was issued after the manager saw the preview.
- * @throws NoteAnswerInvalidError
- */
-function checkAllAnswered(
-  corrections: readonly Correction[],
-  answers: NoteAnswers,
-): void {
-  const discountsByNoteId = new Map(parseDiscounts(answers));
-  const notes = corrections.flatMap(({ notes = [] }) => notes);
-  if (
-    (answers.discounts || answers.askAllNotes) &&
-    notes.some(({ id }) => !discountsByNoteId.has(id))
-  )
-    throw new NoteAnswerInvalidError();
+    throw new NoteAnswerInvalidError([]);
 }
 
 /**
@@ -116,7 +96,8 @@ export const correctFees = implement(
       const corrections = currentResult.corrections.filter(
         buildCorrectionFilter({ id: params.id, invoiceIds }),
       );
-      checkAllAnswered(corrections, params);
+      const openNotes = new Set(corrections.flatMap(({ openNotes = [] }) => openNotes));
+      if (openNotes.size > 0) throw new NoteAnswerInvalidError([...openNotes]);
       const newDocuments = await applyCorrections(tx, building, corrections);
       const { id, runId } = params;
       if (

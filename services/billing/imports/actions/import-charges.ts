@@ -54,13 +54,16 @@ export const importCharges = implement(
     );
     const { timeZone } = settings.house;
     const units = occupancy.listUnits(payer);
-    const { rows, table, leftOut, layout, ...file } = await readInWorker(input, {
-      units,
-      currency,
-      timeZone,
-      now,
-      layouts: await loadLayouts(store.db, id, "charges"),
-    });
+    const { rows, table, leftOut, layout, ...file } = await readInWorker(
+      { ...input, dryRun },
+      {
+        units,
+        currency,
+        timeZone,
+        now,
+        layouts: await loadLayouts(store.db, id, "charges"),
+      },
+    );
     const payerNames = await loadPayerNames(
       call,
       rows.flatMap(({ holder }) => (holder ? { holder } : [])),

@@ -1,17 +1,22 @@
 import type { Tx } from "#backbone";
 import { implement } from "#shared/domain/implement";
-import { createFinding } from "#shared/tables/findings";
 import { inWorker } from "#shared/workers/pool";
 import { publishCorrection } from "../../basics/audit.ts";
 import { loadBuildingContext } from "../../house-fees/load-charging.ts";
 import { loadPayerNames } from "../../house-fees/run.ts";
+import { existsOnDay } from "../../house-fees/unit-history.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { checkDay } from "../../invoices/settings.ts";
 import { issuingGroup } from "../../issuing/issue.ts";
 import { AccountBook } from "../../payers/book.ts";
 import { loadLayouts, saveLayout } from "../layouts.ts";
 import { assignPayers } from "../opening-payers.ts";
-import { compareOpeningBalances, postOpeningBalances, sumBalances } from "../openings.ts";
+import {
+  compareOpeningBalances,
+  findConflicts,
+  postOpeningBalances,
+  sumBalances,
+} from "../openings.ts";
 import type { readBalances } from "../read-amounts.ts";
 import { buildReportOrThrow } from "../report.ts";
 
@@ -39,10 +44,11 @@ export const importOpeningBalances = implement(
     );
     checkDay(day, settings, now);
     const { timeZone } = settings.house;
+    const units = occupancy.listUnits(payer);
     const file = await readInWorker(
-      input,
+      { ...input, dryRun },
       {
-        units: occupancy.listUnits(payer),
+        units,
         day,
         currency,
         timeZone,
@@ -61,6 +67,12 @@ export const importOpeningBalances = implement(
       names: payerNames,
     });
     const commonFields = { buildingId, day, currency };
+    const listedIds = new Set(
+      file.rows.flatMap(({ unit, amount }) => (amount === null ? [] : unit.unitId)),
+    );
+    const omittedUnits = units.filter(
+      (unit) => !listedIds.has(unit.unitId) && existsOnDay(unit, day),
+    );
 
     const importBalances = async (tx: Tx<"billing">) => {
       const accountBook = new AccountBook(tx.now);
@@ -71,15 +83,12 @@ export const importOpeningBalances = implement(
         sheet.rows,
       );
       const changedBalances = openingBalances.filter(({ isChanged }) => isChanged);
-      const conflicts = changedBalances
-        .filter(({ storedItems }) => storedItems.length > 0 && !replace)
-        .map(({ rows }) => ({
-          path: `line ${rows[0]?.line}, column amount`,
-          ...createFinding(
-            "BALANCE_DIFFERS",
-            "differs from the payer's opening balance in amount or day; send replace=true to correct that",
-          ),
-        }));
+      const conflicts = findConflicts(
+        accountBook,
+        changedBalances,
+        omittedUnits,
+        replace,
+      );
       const report = buildReportOrThrow(
         { ...sheet, faults: [...sheet.faults, ...conflicts] },
         dryRun,
