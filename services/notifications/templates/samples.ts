@@ -188,7 +188,7 @@ export const SAMPLES: TemplateVariables = {
   payment_reinstated: { paid: { amount: 1250, currency: "EUR" } },
   payment_succeeded: { paid: { amount: 1250, currency: "EUR" } },
   payment_failed: { asked: { amount: 1250, currency: "EUR" }, reason: "declined" },
-  refund_issued: { refund: { amount: 1250, currency: "EUR" } },
+  refund_issued: { refund: { amount: 1250, currency: "EUR" }, isByBank: false },
   refund_failed: { refund: { amount: 1250, currency: "EUR" } },
   resident_refund_failed: { refund: { amount: 1250, currency: "EUR" } },
   invoice_issued: {
