@@ -1,12 +1,12 @@
 /** Looks up the people whom a building has or has had, to compare the rows of an import with them. */
 import { contactKey } from "../contacts/contact-key.ts";
 import type { ContactDoc } from "../contacts/contacts.ts";
-import type { Relation } from "../model.ts";
+import type { Relation, UnitDoc } from "../model.ts";
 import type { Stay } from "../residencies/stay.ts";
 import { shiftDay } from "../units/days.ts";
 import { mergePeople, type Occupant } from "./export-rows.ts";
-import type { BuildingState } from "./list-plan.ts";
 import type { RowPerson } from "./list-rows.ts";
+import type { JoinedResident } from "./list-stays.ts";
 
 export interface KnownPerson extends Stay {
   /** The id by which an answer names the person: that of their residency, or else of their contact. */
@@ -19,6 +19,24 @@ export interface KnownPerson extends Stay {
   contact?: ContactDoc;
   /** The id of the person's residency, unless it has ended. */
   residencyId?: string;
+}
+
+export interface BuildingState {
+  buildingId: string;
+  units: readonly UnitDoc[];
+  people: readonly ContactDoc[];
+  joined: readonly JoinedResident[];
+  /** The people who have left, and have no contact any more. */
+  former: readonly KnownPerson[];
+}
+
+/** What the questions about people depend on. */
+export interface AnswerOptions {
+  /** Today's date in the building's time zone. */
+  today: string;
+  isSamePerson?: boolean | undefined;
+  /** The answers to the import's questions, by the id of the person whom each is about. */
+  answers: ReadonlyMap<string, string>;
 }
 
 export const toKnownPerson = (

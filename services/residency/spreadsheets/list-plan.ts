@@ -22,7 +22,12 @@ import type { UnitDoc } from "../model.ts";
 import { MAX_STAIRCASE_LENGTH } from "../schemas.ts";
 import { changeShare } from "../units/history.ts";
 import { UnitsByName } from "../units/units-by-name.ts";
-import { type KnownPerson, listKnownPeople } from "./list-known.ts";
+import {
+  type AnswerOptions,
+  type BuildingState,
+  type KnownPerson,
+  listKnownPeople,
+} from "./list-known.ts";
 import {
   type Column,
   formatCellPath,
@@ -39,22 +44,12 @@ import {
   readShare,
   reconcileShareFactor,
 } from "./list-shares.ts";
-import { type JoinedResident, type StayPlan, StayPlanner } from "./list-stays.ts";
+import { type StayPlan, StayPlanner } from "./list-stays.ts";
 import { type CheckedRow, SuccessionChecker } from "./list-successions.ts";
 import { createAddressMapper } from "./listed-address.ts";
 
-export interface BuildingState {
-  buildingId: string;
-  units: readonly UnitDoc[];
-  people: readonly ContactDoc[];
-  joined: readonly JoinedResident[];
-  /** The people who have left, and have no contact any more. */
-  former: readonly KnownPerson[];
-}
-export interface PlanOptions {
+export interface PlanOptions extends AnswerOptions {
   now: Date;
-  /** Today's date in the building's time zone. */
-  today: string;
   newId: () => string;
   required: readonly Column[];
   readPhone: PhoneParser;
@@ -69,9 +64,6 @@ export interface PlanOptions {
   shareFactor?: number | undefined;
   /** The first day from which new units and changed shares count for the fees. */
   validFrom?: string | undefined;
-  isSamePerson?: boolean | undefined;
-  /** The answers to the import's questions, by the id of the person whom each is about. */
-  answers: ReadonlyMap<string, string>;
 }
 /** The added and changed documents in their new state, and the number of unchanged documents. */
 export interface Changes<D> {

@@ -3,8 +3,7 @@ import type { FieldError } from "#backbone/basics";
 import { createFinding } from "#shared/tables/findings";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import { shiftDay } from "../units/days.ts";
-import type { KnownPerson } from "./list-known.ts";
-import type { ListPlan, PlanOptions } from "./list-plan.ts";
+import type { AnswerOptions, KnownPerson } from "./list-known.ts";
 import { formatCellPath, type ImportRow } from "./list-rows.ts";
 
 export interface NewOwner {
@@ -31,8 +30,8 @@ export const getName = ({ name, email }: Pick<ContactDoc, "name" | "email">): st
 export function planSales(
   newOwners: readonly NewOwner[],
   omittedOwners: readonly KnownPerson[],
-  { answers, today }: PlanOptions,
-): Pick<ListPlan, "questions" | "jointOwners"> & { sales: Sale[] } {
+  { answers, today }: AnswerOptions,
+): { questions: FieldError[]; jointOwners: ContactDoc[]; sales: Sale[] } {
   const ownersByUnit = Map.groupBy(
     newOwners.toSorted((a, b) => (a.from ?? "9").localeCompare(b.from ?? "9")),
     ({ contact }) => contact.unitId,

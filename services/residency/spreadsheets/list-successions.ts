@@ -2,14 +2,25 @@
  * Compares each row of an import with the people who were in its unit before. An old row must not bring back somebody
  * who has left, and a successor must not get the previous person's e-mail address or phone number.
  */
+
+import type { FieldError } from "#backbone/basics";
 import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
+import type { LeftOut } from "#shared/tables/schemas";
 import { nameKey } from "#shared/text/name-key";
 import { mayBeNewPerson } from "../contacts/correct-contact.ts";
-import { indexPeople, type KnownPerson, listPredecessors } from "./list-known.ts";
-import type { BuildingState, ListPlan, PlanOptions } from "./list-plan.ts";
+import {
+  type AnswerOptions,
+  type BuildingState,
+  indexPeople,
+  type KnownPerson,
+  listPredecessors,
+} from "./list-known.ts";
 import { formatCellPath, type ImportRow, type RowPerson } from "./list-rows.ts";
 
-type Notes = Pick<ListPlan, "questions" | "leftOut">;
+interface Notes {
+  questions: FieldError[];
+  leftOut: LeftOut[];
+}
 
 export interface CheckedRow {
   /** The row's person as they are to be imported. */
@@ -33,7 +44,7 @@ const beginsAfter = ({ from }: RowPerson, earlier: KnownPerson): boolean =>
   !!from && from > (earlier.to ?? "") && from > (earlier.from ?? "");
 
 export class SuccessionChecker {
-  readonly #options: PlanOptions;
+  readonly #options: AnswerOptions;
   readonly #notes: Notes;
   readonly #findPresent: ReturnType<typeof indexPeople>;
   readonly #findFormer: ReturnType<typeof indexPeople>;
@@ -43,7 +54,7 @@ export class SuccessionChecker {
   constructor(
     knownPeople: readonly KnownPerson[],
     building: BuildingState,
-    options: PlanOptions,
+    options: AnswerOptions,
     notes: Notes,
   ) {
     this.#options = options;

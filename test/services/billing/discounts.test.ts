@@ -71,7 +71,8 @@ it.each([
         await bill("createWriteOff", { ...params, day: billing.day() });
       },
       leaves: (day) => change({ to: toDate(day) }),
-      sells: (day) => change({ name: "Bert", from: toDate(day + 1) }),
+      sells: (day) =>
+        change({ name: "Bert", from: toDate(day + 1), isSamePerson: false }),
       stays: () => change({ name: "Ann", from: null, to: null }),
       async price(amount) {
         await bill("updatePlan", { id: house.planId, amount: amount * 100 });

@@ -193,7 +193,7 @@ describe("fee corrections with credit notes and write-offs", () => {
   const writeOff = ({ accountId: id, invoiceId }) =>
     bill("createWriteOff", { id, invoiceId, day: billing.day(), reason: "Hopeless" });
   async function sell(house, from = "2025-03-11") {
-    await house.change({ name: "Bert", from });
+    await house.change({ name: "Bert", from, isSamePerson: false });
     await house.answer();
   }
   async function undoSale(house) {
@@ -336,7 +336,7 @@ describe("fee corrections with credit notes and write-offs", () => {
     await issueManualInvoice("Bert", "Rest of March");
     await issueManualInvoice("Bert", "May", { from: "2025-05-01", to: "2025-05-31" });
     await issueManualInvoice("Ann", "Lost key");
-    await house.change({ name: "Bert", from: "2025-03-11" });
+    await house.change({ name: "Bert", from: "2025-03-11", isSamePerson: false });
     expect(await house.corrections()).toMatchObject([
       { byHand: [{ name: "Bert", text: "Rest of March", amount: 21_000 }] },
     ]);
