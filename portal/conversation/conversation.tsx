@@ -41,6 +41,8 @@ interface Props {
   zone?: string | undefined;
   /** Shown above the first item. */
   intro?: ComponentChildren;
+  /** True if the user had read everything before, so that only a later arrival gets the sign of a new message. */
+  wasRead?: boolean;
   /** Rendered only while the newest item is in view, for components that mark something as read. */
   whenRead: ComponentChildren;
   /** The reply form. */
@@ -59,9 +61,10 @@ export function Conversation(props: Props): VNode {
   useEffect(() => (isOpen ? closeOnBack(() => setOpen(false)) : undefined), [isOpen]);
   const timeline = useRef<HTMLDivElement>(null);
   const isAtEnd = useReadingPosition(timeline, Boolean(items.data));
-  const hasUnseen = useArrivals(items.data, isAtEnd === true && !isOpen);
+  const [hasUnseen, hasArrivals] = useArrivals(items.data, isAtEnd === true && !isOpen);
   const showsSign =
     hasUnseen &&
+    (hasArrivals || !props.wasRead) &&
     isAtEnd !== undefined &&
     items.data?.some(({ news, isOwn }) => news && !isOwn);
   // In a window that is so low that the whole page scrolls, the page opens at its end, unless it begins with advice.
@@ -152,13 +155,14 @@ export function Conversation(props: Props): VNode {
 
 /**
  * Announces what is added to the conversation, and follows it while the end of the timeline is in view.
- * @returns whether the user has yet to see the newest item. It starts as true, because advice in large text can push
- * the whole timeline off the screen.
+ * @returns whether the user has yet to see the newest item, and whether anything has arrived since the opening. The first
+ * starts as true, because advice in large text can push the whole timeline off the screen.
  */
 function useArrivals(
   items: readonly TimelineItem[] | undefined,
   isEndInView: boolean,
-): boolean {
+): [hasUnseen: boolean, hasArrivals: boolean] {
+  const [hasArrivals, setArrived] = useState(false);
   const knownNews = useRef<Map<string, string | undefined> | undefined>(undefined);
   const openedUpTo = useRef<string | undefined>(undefined);
   const [hasUnseen, setUnseen] = useState(true);
@@ -174,11 +178,12 @@ function useArrivals(
         news &&
         (known.has(id) ? news !== known.get(id) : at > (openedUpTo.current ?? "")),
     );
+    if (arrivals.some(({ isOwn }) => !isOwn)) setArrived(true);
     for (const { news = "" } of arrivals) announce(news);
     if (arrivals.length > 0 && isEndInView) showNewest();
     setUnseen(
       (wasUnseen) => !isEndInView && (wasUnseen || arrivals.some(({ isOwn }) => !isOwn)),
     );
   });
-  return hasUnseen;
+  return [hasUnseen, hasArrivals];
 }

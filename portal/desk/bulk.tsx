@@ -5,8 +5,15 @@ import { api, type Ticket } from "../api/api.ts";
 import { useAllPages } from "../api/hooks.ts";
 import { ApiError } from "../api/problem.ts";
 import { DeclareIncident } from "../incidents/declare.tsx";
+import { useBuildingById } from "../marketplace/hooks.ts";
 import { DeferFields, needsSkipStart, readDeferFields } from "../tickets/step.tsx";
-import { priorities, statuses, terms } from "../tickets/terms.tsx";
+import {
+  formatVisit,
+  hasComingVisit,
+  priorities,
+  statuses,
+  terms,
+} from "../tickets/terms.tsx";
 import { explain, t as ticket } from "../tickets/words.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { CheckField, Select, TextArea } from "../ui/fields.tsx";
@@ -37,6 +44,14 @@ export function BulkActions({
   const [buildingId = "", otherBuilding] = new Set(tickets.map((row) => row.buildingId));
   const staff =
     useAllPages("/members", { query: { buildingId, staff: true } }).data ?? [];
+  const zone = useBuildingById(buildingId)?.timeZone;
+  const visitTimes = new Set(
+    tickets.filter(hasComingVisit).map(({ visitAt }) => visitAt),
+  );
+  const describeChoice = (row: Ticket): string =>
+    row.visitAt && hasComingVisit(row)
+      ? `${formatTicketLabel(row)} (${terms.visit({ when: formatVisit(row.visitAt, zone) })})`
+      : formatTicketLabel(row);
   const toSubmitHandler =
     (change: (values: FormValues) => Promise<BulkResult>) =>
     async (values: FormValues) => {
@@ -113,12 +128,13 @@ export function BulkActions({
                   type="radio"
                   name="main"
                   value={row.id}
-                  label={formatTicketLabel(row)}
+                  label={describeChoice(row)}
                   initial={index === 0}
                 />
               ))}
             <p class="form-text">{t.mergeHelp}</p>
           </fieldset>
+          {visitTimes.size > 1 && <p class="alert alert-warning">{t.mergeDropsVisits}</p>}
         </DialogButton>
       )}
       {!otherBuilding && <DeclareIncident buildingId={buildingId} ticketIds={ids} />}

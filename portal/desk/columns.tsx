@@ -168,6 +168,10 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
   },
   timeColumn("due", ticket.due, (row) => (isRunning(row) ? row.dueAt : "")),
   {
+    ...timeColumn("visit", t.visitTime, ({ visitAt }) => visitAt ?? ""),
+    exportOnly: true,
+  },
+  {
     id: "description",
     header: ticket.details,
     value: ({ description }) => description,

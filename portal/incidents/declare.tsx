@@ -5,10 +5,8 @@ import { api } from "../api/api.ts";
 import { useAllPages } from "../api/hooks.ts";
 import { useBuildingById } from "../marketplace/hooks.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { CheckField, Select } from "../ui/fields.tsx";
+import { Select } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
-import { WhenLoaded } from "../ui/loaded.tsx";
-import { InputError } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
 import { IncidentFields, readIncident } from "./fields.tsx";
 import { explain, t } from "./words.ts";
@@ -29,16 +27,12 @@ export function DeclareIncident(props: Props): VNode {
   const { route } = useLocation();
   const zone = useBuildingById(buildingId)?.timeZone;
   async function declare(values: FormValues): Promise<void> {
-    const [incidentId = NEW_INCIDENT, unitIds] = [
-      values.optional("incident"),
-      values.getAll("unitIds"),
-    ];
-    if (values.has("some") && unitIds.length === 0) throw new InputError(t.chooseFlats);
+    const incidentId = values.optional("incident") ?? NEW_INCIDENT;
     const { id } =
       incidentId === NEW_INCIDENT
         ? await api.post("/buildings/{id}/incidents", {
             path: { id: buildingId },
-            body: { ...readIncident(values, zone), unitIds, ticketIds },
+            body: { ...readIncident(values, zone), ticketIds },
           })
         : await api.post("/incidents/{id}/tickets", {
             path: { id: incidentId },
@@ -81,42 +75,7 @@ function DeclareFields({
           ]}
         />
       )}
-      {incidentId === NEW_INCIDENT && (
-        <>
-          <IncidentFields zone={zone} />
-          <AffectedFlatsField id={id} />
-        </>
-      )}
+      {incidentId === NEW_INCIDENT && <IncidentFields buildingId={id} zone={zone} />}
     </>
-  );
-}
-
-function AffectedFlatsField({ id }: { id: string }): VNode {
-  const [enabled, setEnabled] = useState(false);
-  const units = useAllPages("/buildings/{id}/units", { path: { id } }, { enabled });
-  return (
-    <div class="mb-3">
-      <CheckField name="some" label={t.onlySome} onChange={setEnabled} />
-      {enabled && (
-        <WhenLoaded query={units}>
-          {(flats) => (
-            <fieldset class="d-flex flex-wrap column-gap-4 ps-4" aria-label={t.affected}>
-              {flats
-                .toSorted((a, b) =>
-                  a.name.localeCompare(b.name, undefined, { numeric: true }),
-                )
-                .map((unit) => (
-                  <CheckField
-                    key={unit.id}
-                    name="unitIds"
-                    value={unit.id}
-                    label={unit.name}
-                  />
-                ))}
-            </fieldset>
-          )}
-        </WhenLoaded>
-      )}
-    </div>
   );
 }

@@ -27,6 +27,16 @@ export default function IncidentView({ id }: { id: string }): VNode {
   );
 }
 
+/** Returns a text such as "2 flats: A 2, A 10". */
+function describeFlats({ unitIds, unitNames = [] }: Incident): string {
+  const names = unitNames.toSorted((a, b) =>
+    a.localeCompare(b, undefined, { numeric: true }),
+  );
+  return [t.flats({ count: unitIds.length }), names.join(", ")]
+    .filter(Boolean)
+    .join(": ");
+}
+
 function IncidentDetails({ incident }: { incident: Incident }): VNode {
   const isStaff = worksIn(usePerson().me, incident.buildingId);
   const zone = useBuildingById(incident.buildingId)?.timeZone;
@@ -43,7 +53,7 @@ function IncidentDetails({ incident }: { incident: Incident }): VNode {
         <FactList
           facts={[
             [ticket.status, <StatusBadge key="status" status={incident.status} />],
-            [t.affected, t.flats({ count: incident.unitIds.length })],
+            [t.affected, describeFlats(incident)],
             [ticket.reported, formatDateTime(incident.createdAt, zone)],
             [
               t.expectedEnd,
@@ -83,7 +93,11 @@ function StaffButtons({
           })
         }
       >
-        <IncidentFields incident={incident} zone={zone} />
+        <IncidentFields
+          buildingId={incident.buildingId}
+          incident={incident}
+          zone={zone}
+        />
       </DialogButton>
       <DialogButton
         title={ticket.resolve}

@@ -10,6 +10,7 @@ import {
   useRef,
   useState,
 } from "preact/hooks";
+import { ApiError } from "../api/problem.ts";
 import { loadDraftFiles, saveDraftFiles } from "../ui/draft-files.ts";
 import { useOpenDraft } from "../ui/open-drafts.ts";
 import { InputError } from "../ui/problem.tsx";
@@ -34,8 +35,10 @@ export interface PhotoSelection {
   /**
    * Uploads the photos one after the other. If the user retries after a failure, idempotency keys prevent duplicates of
    * the photos that have already arrived.
+   * @param options.isFinal true if the upload itself sends a photo. After an error, only the rejected files then stay chosen.
+   * @throws InputError that names the files that the server has rejected, after it has uploaded all others
    */
-  uploadAll<T>(upload: Upload<T>): Promise<T[]>;
+  uploadAll<T>(upload: Upload<T>, options?: { isFinal: boolean }): Promise<T[]>;
 }
 
 const removersByDraft = new Map<string, PhotoSelection["remove"]>();
@@ -70,27 +73,35 @@ export function usePhotos(draft: string): PhotoSelection {
         saveDraftFiles(draft, omitFiles(draftFiles, oldFiles)),
       );
   }
-  async function uploadAll<T>(upload: Upload<T>): Promise<T[]> {
+  async function uploadAll<T>(upload: Upload<T>, { isFinal = false } = {}): Promise<T[]> {
     if (files.length > MAX_PHOTOS) throw new InputError(t.tooMany({ most: MAX_PHOTOS }));
     const isChosen = (file: File): boolean => latestFiles.current.includes(file);
-    const results: T[] = [];
+    const results = new Map<File, T>();
+    const rejections: string[] = [];
     try {
       for (const file of files) {
         if (!isChosen(file)) continue;
-        setUploadingNumber(results.length + 1);
-        results.push(
-          await upload(await shrinkPhoto(file), {
-            key: toKey(file),
-            isLast: file === files.findLast(isChosen),
-          }),
+        setUploadingNumber(results.size + rejections.length + 1);
+        const photo = { key: toKey(file), isLast: file === files.findLast(isChosen) };
+        await upload(await shrinkPhoto(file), photo).then(
+          (result) => results.set(file, result),
+          (error) => rejections.push(describeRejection(file, error)),
         );
       }
     } finally {
       setUploadingNumber(undefined);
     }
-    return results;
+    if (rejections.length === 0) return [...results.values()];
+    if (isFinal) remove([...results.keys()]);
+    throw new InputError(rejections.join(" "));
   }
   return { draft, files, add, remove, uploadingNumber, uploadAll };
+}
+
+/** Says why the server has rejected the file. An error that is not about this file, such as a lost connection, is thrown. */
+function describeRejection({ name }: File, error: unknown): string {
+  if (!(error instanceof ApiError && [400, 413, 415].includes(error.status))) throw error;
+  return error.status === 413 ? t.tooLarge({ name }) : t.unreadable({ name });
 }
 
 /** Files are compared by name and size, because a draft returns copies of them. */

@@ -18,7 +18,7 @@ import { SetupPrompt } from "../setup/prompt.tsx";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { TicketRows } from "../tickets/rows.tsx";
 import { byVisitTime, terms } from "../tickets/terms.tsx";
-import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
+import { EmptyState, Loading, WhenLoaded } from "../ui/loaded.tsx";
 import { Page, Row, Rows } from "../ui/page.tsx";
 import { AwaitingRows } from "./awaiting.tsx";
 import { FirstSteps, Homes } from "./homes.tsx";
@@ -128,9 +128,9 @@ function Summary({ start }: { start: Start }): VNode {
             title={t.visits}
             tickets={ownTickets.filter(hasUpcomingVisit).sort(byVisitTime)}
           />
-          {isStaff && !isManager && Assigned && (
-            <Assigned hasDangers={start.dangers.length > 0} />
-          )}
+          {isStaff &&
+            !isManager &&
+            (Assigned ? <Assigned hasDangers={start.dangers.length > 0} /> : <Loading />)}
           {Work && <Work start={start} />}
           {isManager && Assigned && <Assigned hasDangers={start.dangers.length > 0} />}
           {!hasWork && start.awaiting[0] && (

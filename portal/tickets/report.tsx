@@ -19,6 +19,8 @@ import { ProblemFields, readProblem } from "./problem-fields.tsx";
 import { terms } from "./terms.tsx";
 import { explain, t } from "./words.ts";
 
+const toReplyDraft = ({ id }: Ticket): string => `ticket/${id}/comment`;
+
 export default function ReportProblem(): VNode {
   const { id } = useBuilding();
   const draft = `${useLocation().query.fromPost ? "from-post" : "report"}/${id}`;
@@ -83,13 +85,13 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
     dropDraft(draft);
     // Save the photos in the draft of the ticket's reply form, so that the user finds them there if a reload interrupts
     // the upload.
-    const replyDraft = `ticket/${ticket.id}/comment`;
-    await saveDraftFiles(replyDraft, photos.files);
+    await saveDraftFiles(toReplyDraft(ticket), photos.files);
     scrollTo(0, 0);
-    await photos.uploadAll((file) =>
-      api.post("/tickets/{id}/attachments", { path: { id: ticket.id }, file }),
+    await photos.uploadAll(
+      (file) => api.post("/tickets/{id}/attachments", { path: { id: ticket.id }, file }),
+      { isFinal: true },
     );
-    dropDraftFiles(replyDraft);
+    dropDraftFiles(toReplyDraft(ticket));
     showToast(t.arrived({ number: ticket.number }));
     // Open the ticket only if the user hasn't left this view during the upload.
     if (withoutBuilding(location.pathname) === path)
@@ -106,7 +108,14 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
         extraButtons={
           createdTicket &&
           !photos.uploadingNumber && (
-            <a class="btn btn-secondary" href={`/app/tickets/${createdTicket.id}`}>
+            <a
+              class="btn btn-secondary"
+              href={`/app/tickets/${createdTicket.id}`}
+              onClick={() => {
+                photos.remove(photos.files);
+                dropDraftFiles(toReplyDraft(createdTicket));
+              }}
+            >
               {t.withoutPhotos}
             </a>
           )

@@ -158,18 +158,21 @@ export function useSendReply(
     const isAlarming = values.has("isAlarming") && step !== "close";
     if (isAlarming) await trySendText();
     const hasOnlyPhotos = step === "comment" && !readText(values);
-    await photos.uploadAll((file, { key, isLast }) => {
-      if (hasOnlyPhotos && isLast) notifyingPhotos.current.add(key);
-      return sendWithNewField(
-        { ...readers, ...(notifyingPhotos.current.has(key) && { notify: true }) },
-        (field) =>
-          api.post("/tickets/{id}/attachments", {
-            path: { id: ticket.id },
-            query: { ...field },
-            file,
-          }),
-      );
-    });
+    await photos.uploadAll(
+      (file, { key, isLast }) => {
+        if (hasOnlyPhotos && isLast) notifyingPhotos.current.add(key);
+        return sendWithNewField(
+          { ...readers, ...(notifyingPhotos.current.has(key) && { notify: true }) },
+          (field) =>
+            api.post("/tickets/{id}/attachments", {
+              path: { id: ticket.id },
+              query: { ...field },
+              file,
+            }),
+        );
+      },
+      { isFinal: true },
+    );
     if (step === "close")
       await transitionTicket(ticket, { to: "closed", reason: values.optional("body") });
     else if (!isAlarming) await trySendText();

@@ -6,6 +6,7 @@ import { DialogButton } from "../ui/dialog.tsx";
 import { CheckField, Field, TextArea } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { showRequest } from "../ui/toast.tsx";
+import { hasComingVisit } from "./terms.tsx";
 import { explain, t } from "./words.ts";
 
 type Transition = NonNullable<Input<"post", "/tickets/{id}/transitions">["body"]>;
@@ -62,7 +63,7 @@ export function useWorkActions(ticket: Ticket) {
 export const DeferFields = ({ tickets }: { tickets: Ticket[] }): VNode => (
   <>
     <Field name="until" label={t.until} type="date" max="9999-12-31" />
-    {tickets.some(({ visitAt }) => Date.parse(visitAt ?? "") > Date.now()) && (
+    {tickets.some(hasComingVisit) && (
       <CheckField name="cancelVisit" label={t.removeVisit} initial />
     )}
   </>

@@ -36,6 +36,9 @@ export const isRunning = ({ status }: Ticket): boolean =>
 export const isOverdue = (ticket: Ticket): boolean =>
   isRunning(ticket) && Date.parse(ticket.dueAt) < Date.now();
 
+export const hasComingVisit = ({ visitAt }: Pick<Ticket, "visitAt">): boolean =>
+  Date.parse(visitAt ?? "") > Date.now();
+
 export const byVisitTime = (
   a: Pick<Ticket, "visitAt">,
   b: Pick<Ticket, "visitAt">,

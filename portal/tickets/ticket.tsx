@@ -43,6 +43,12 @@ function TicketPage({ ticket }: { ticket: Ticket }): VNode {
   const shownIds = [ticket, ...((isStaff && ticket.duplicates) || [])].map(
     ({ id }) => id,
   );
+  // Only a danger's advice can hide the end of the conversation when it opens.
+  const unread = useApi(
+    "/notifications/unread-subjects",
+    {},
+    { enabled: Boolean(ticket.danger) },
+  ).data?.items;
   const details = (
     <>
       <Card>
@@ -77,6 +83,7 @@ function TicketPage({ ticket }: { ticket: Ticket }): VNode {
       label={t.history}
       items={useTimeline(sharedProps)}
       zone={zone}
+      wasRead={!unread?.some(({ id }) => shownIds.includes(id))}
       whenRead={<MarkAsRead type="ticket" ids={shownIds} />}
     >
       {hasEnded(ticket) ? (

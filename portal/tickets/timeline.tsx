@@ -1,7 +1,7 @@
 /** Shows everything that has happened on a ticket, in the form of a conversation. */
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import type { Ticket } from "../api/api.ts";
+import { api, type Ticket } from "../api/api.ts";
 import { type Loadable, useAllPages } from "../api/hooks.ts";
 import type { TimelineItem } from "../conversation/conversation.tsx";
 import { MessageBubble } from "../conversation/message.tsx";
@@ -9,12 +9,14 @@ import { DeniedDangerNote } from "../danger/advice.tsx";
 import { t as danger } from "../danger/words.ts";
 import { formatDay, formatTime } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
-import { Gallery } from "../photos/gallery.tsx";
+import { Gallery, type GalleryFile } from "../photos/gallery.tsx";
 import { t as photoTexts } from "../photos/words.ts";
 import { useIsPrinting } from "../print/print.tsx";
 import { usePerson } from "../shell/person.ts";
 import { ThreadSummary } from "../summary/summary.tsx";
+import { DialogButton } from "../ui/dialog.tsx";
 import { Badge } from "../ui/page.tsx";
+import { common } from "../ui/words.ts";
 import { type Change, type Entry, listEntries } from "./entries.ts";
 import { categories, formatVisit, priorities, terms } from "./terms.tsx";
 import { t } from "./words.ts";
@@ -128,6 +130,27 @@ function describeChange({ field, from, to }: Change, zone: string | undefined): 
     : changeTexts.set({ field, value: formats[field]?.(to) ?? to });
 }
 
+const DeleteFile = ({
+  ticketId: id,
+  file,
+}: {
+  ticketId: string;
+  file: GalleryFile;
+}): VNode => (
+  <DialogButton
+    title={common.remove}
+    kind="danger"
+    class="btn-sm d-print-none"
+    onSubmit={() =>
+      api.delete("/tickets/{id}/attachments/{attachmentId}", {
+        path: { id, attachmentId: file.id },
+      })
+    }
+  >
+    <p>{t.deleteFile({ name: file.name })}</p>
+  </DialogButton>
+);
+
 function TimelineEntry({
   entry,
   ticket,
@@ -135,6 +158,7 @@ function TimelineEntry({
   isStaff,
 }: Props & { entry: Entry }): VNode {
   const { authorId, authorName, at, body, changes } = entry;
+  const { me } = usePerson();
   const changeSummary = changes.map((change) => describeChange(change, zone)).join(" · ");
   const isInternal = entry.visibility === "internal";
   if (entry.isEvent)
@@ -175,7 +199,15 @@ function TimelineEntry({
       }
     >
       <div class="prose">{body}</div>
-      <Gallery files={entry.photos} origin={{ sender: authorName, at, zone }} />
+      <Gallery
+        files={entry.photos}
+        origin={{ sender: authorName, at, zone }}
+        renderCaption={(file) =>
+          (isStaff || authorId === me.id) && (
+            <DeleteFile ticketId={entry.ticketId} file={file} />
+          )
+        }
+      />
       {isStaff && <DeniedDangerNote ticket={entry} />}
     </MessageBubble>
   );

@@ -23,6 +23,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   // Tickets
   "Only staff take a danger off the desk": [],
   "Access to a ticket ends with its reason": [],
+  "An incident can't be expected to end in the past": [],
   // Residents and codes
   "A retired building has no staff or providers": [],
   "A unit's code only makes a claim after a move-out or a sale": [],

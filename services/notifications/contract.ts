@@ -89,6 +89,7 @@ export const notifications = defineContract({
   consumes: [
     "*.created",
     "*.status_changed",
+    "incident.updated",
     "payment.*",
     "resident.verified",
     "residency.waiting",

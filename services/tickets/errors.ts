@@ -96,6 +96,11 @@ export const IncidentResolvedError = conflict(
   "INCIDENT_RESOLVED",
   "The incident is resolved and can't be changed any more. If the fault has returned, create a new one.",
 );
+export const EndInPastError = invalid(
+  "END_IN_PAST",
+  "expectedEndAt must be in the future.",
+  at("/expectedEndAt", "must be in the future"),
+);
 export const ViewNotSharedError = invalid(
   "VIEW_NOT_SHARED",
   "Shared views belong to a building. Name the building.",

@@ -30,6 +30,14 @@ const ticketIds = Type.Array(Id, { maxItems: 100, uniqueItems: true });
 
 export const incidentEvents = {
   "incident.created": event({ ...incidentFields, text: Type.String() }),
+  "incident.updated": event({
+    ...incidentFields,
+    text: Type.String(),
+    formerUnitIds: Type.Array(Id, {
+      description:
+        "The affected units before the change. The event is published only if they have changed.",
+    }),
+  }),
   "incident.status_changed": event({
     ...incidentFields,
     from: IncidentStatusSchema,
@@ -71,12 +79,13 @@ export const incidentActions = {
   }),
   updateIncident: action({
     summary:
-      "Change the text or expected end of an open incident; nobody is notified again",
+      "Change the text, units or expected end of an open incident. Only those who are newly affected are notified",
     access: "staff",
     params: {
       id: Id,
       title: Type.Optional(IncidentTitle),
       text: Type.Optional(IncidentText),
+      unitIds: Type.Optional(AffectedUnits),
       expectedEndAt: Type.Optional(ExpectedEnd),
     },
     result: IncidentSchema,

@@ -85,5 +85,6 @@ export const viewIncident = viewOf(
   IncidentSchema,
   (incident: IncidentDoc, names: Names) => ({
     buildingName: names.place(incident.buildingId),
+    unitNames: incident.unitIds.map((id) => names.place(id)),
   }),
 );

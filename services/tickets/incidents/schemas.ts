@@ -18,6 +18,11 @@ export const IncidentSchema = Type.Object({
   title: Type.String(),
   text: Type.String(),
   unitIds: Type.Array(Id),
+  unitNames: Type.Optional(
+    Type.Array(Type.String(), {
+      description: "The names of the units, in the order of `unitIds`.",
+    }),
+  ),
   status: IncidentStatusSchema,
   expectedEndAt: nullable(Time),
   resolution: nullable(Type.String()),

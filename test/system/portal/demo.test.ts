@@ -78,7 +78,7 @@ describeInChromium("the demo", () => {
     await link(page, "the dead letter").click();
     const payload = page.getByLabel("Payload");
     await payload.fill((await payload.inputValue()).replace(".con", ".com"));
-    await button(page, "Replay").click();
+    expect(await button(page, "Replay").isDisabled()).toBe(true);
     await sees(page, "Save the change first");
     await button(page, "Save the change").click();
     await page.getByRole("cell", { name: "edited" }).waitFor();

@@ -207,7 +207,7 @@ describeInChromium("the staff's ticket list and overview", () => {
     await field(page, "A1").check();
     await look(page, "incident-new");
     await submitDialog(page);
-    await sees(page, "1 flat");
+    await sees(page, "1 flat: A1");
     await page.goBack();
     await select(page, later);
     await press(page, "Link to an incident");

@@ -218,6 +218,14 @@ describeInChromium("a conversation", () => {
     await waitFor(async () => (await listUnread(ann, path)).length === 0, {
       message: "the reading",
     });
+    await page.reload();
+    await expectOnScreen(link(page, "Call 112"));
+    await message(page, "Do not go back in.").waitFor();
+    await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
+    await rest.settled();
+    expect(await button(page, "New message").count()).toBe(0);
+    await say(path, "We are on our way.");
+    await expectOnScreen(button(page, "New message"));
   });
 
   it("a laptop shows a ticket's details beside the conversation, unless the browser's font size is doubled", async () => {

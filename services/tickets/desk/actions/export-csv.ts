@@ -30,6 +30,7 @@ const COLUMNS = [
   "reporterId",
   "assigneeId",
   "mergedInto",
+  "visitAt",
 ];
 
 export const exportCsv = implement("tickets.exportCsv", async (context) => {

@@ -1,3 +1,4 @@
+import type { Call } from "#backbone";
 import { InvalidInputError, NotFoundError, newId } from "#backbone/basics";
 import { identity, mapPage } from "#backbone/contracts";
 import { isStaffOf } from "#shared/actor";
@@ -5,6 +6,7 @@ import { loadNames, type NameContext, type Names } from "#shared/directory/names
 import { implement } from "#shared/domain/implement";
 import { aggregateOf } from "#shared/fields";
 import { findPage } from "#shared/mongo/find-page";
+import { EndInPastError } from "../../errors.ts";
 import { changeIncident, linkToIncident, resolveTickets } from "../change.ts";
 import {
   buildVisibleIncidentsFilter,
@@ -14,10 +16,47 @@ import {
   viewIncident,
 } from "../incident.ts";
 
-const loadBuildingName = (context: NameContext, buildingId: string): Promise<Names> =>
-  loadNames(context, { buildings: [buildingId] });
-const parseDate = (time: string | null): Date | null =>
-  time === null ? null : new Date(time);
+const loadIncidentNames = (
+  context: NameContext,
+  ...docs: Pick<IncidentDoc, "buildingId" | "unitIds">[]
+): Promise<Names> =>
+  loadNames(context, {
+    buildings: docs.map(({ buildingId }) => buildingId),
+    units: docs.flatMap(({ unitIds }) => unitIds),
+  });
+
+/**
+ * @param storedEnd the incident's expected end so far, which may be sent again although it has passed
+ * @throws EndInPastError
+ */
+function parseExpectedEnd(
+  time: string | null,
+  now: Date,
+  storedEnd?: Date | null,
+): Date | null {
+  if (time === null) return null;
+  const end = new Date(time);
+  if (end <= now && end.getTime() !== storedEnd?.getTime()) throw new EndInPastError();
+  return end;
+}
+
+/** @throws InvalidInputError if one of the units is not in the building */
+async function checkUnits(
+  call: Call,
+  buildingId: string,
+  unitIds: readonly string[],
+): Promise<void> {
+  for (let offset = 0; offset < unitIds.length; offset += 100) {
+    const unitIdBatch = unitIds.slice(offset, offset + 100);
+    const { known: knownIds } = await call("residency.unitsOf", {
+      buildingId,
+      unitIds: unitIdBatch,
+    });
+    if (knownIds.length < unitIdBatch.length)
+      throw createUnknownUnitsError(unitIds, unitIdBatch, knownIds);
+  }
+}
+
 const buildIncidentFields = ({
   _id: incidentId,
   buildingId,
@@ -43,20 +82,12 @@ export const createIncident = implement("tickets.createIncident", async (context
     ticketIds = [],
   } = params;
   if (!isStaffOf(actor, buildingId)) throw new NotFoundError("The building");
-  for (let offset = 0; offset < unitIds.length; offset += 100) {
-    const unitIdBatch = unitIds.slice(offset, offset + 100);
-    const { known: knownIds } = await call("residency.unitsOf", {
-      buildingId,
-      unitIds: unitIdBatch,
-    });
-    if (knownIds.length < unitIdBatch.length)
-      throw createUnknownUnitsError(unitIds, unitIdBatch, knownIds);
-  }
-  const names = await loadBuildingName(context, buildingId);
+  await checkUnits(call, buildingId, unitIds);
+  const names = await loadIncidentNames(context, { buildingId, unitIds });
   const versionFields = { version: 1, createdAt: now, updatedAt: now };
   const initialState = {
     status: "open",
-    expectedEndAt: parseDate(expectedEndAt),
+    expectedEndAt: parseExpectedEnd(expectedEndAt, now),
     resolution: null,
     resolvedAt: null,
   } as const;
@@ -103,34 +134,53 @@ export const listIncidents = implement("tickets.listIncidents", async (context) 
     ...(status !== undefined && { status }),
   };
   const page = await findPage(incidents(store.db), filter, params, identity<IncidentDoc>);
-  const names = await loadBuildingName(context, id);
+  const names = await loadIncidentNames(context, ...page.items);
   return mapPage(page, (incident) => viewIncident(incident, names));
 });
 
 export const getIncident = implement("tickets.getIncident", async (context) => {
   const incident = await findIncident(context.store.db, context.params.id, context);
-  return viewIncident(incident, await loadBuildingName(context, incident.buildingId));
+  return viewIncident(incident, await loadIncidentNames(context, incident));
 });
 
 export const updateIncident = implement("tickets.updateIncident", async (context) => {
-  const { params, actor, ifMatch, store } = context;
-  const { id, expectedEndAt, ...texts } = params;
-  const { buildingId } = await findIncident(store.db, id, context);
-  const names = await loadBuildingName(context, buildingId);
+  const { params, actor, call, ifMatch, store, now } = context;
+  const { id, expectedEndAt, ...fields } = params;
+  const stored = await findIncident(store.db, id, context);
+  await checkUnits(call, stored.buildingId, fields.unitIds ?? []);
+  const names = await loadIncidentNames(context, { ...stored, ...fields });
   const changes = {
-    ...texts,
-    ...(expectedEndAt !== undefined && { expectedEndAt: parseDate(expectedEndAt) }),
+    ...fields,
+    ...(expectedEndAt !== undefined && {
+      expectedEndAt: parseExpectedEnd(expectedEndAt, now, stored.expectedEndAt),
+    }),
   };
-  return store.inTransaction(async (tx) =>
-    viewIncident(await changeIncident(tx, { id, actor, ifMatch }, changes), names),
-  );
+  return store.inTransaction(async (tx) => {
+    const { unitIds: formerUnitIds } =
+      (await incidents(tx).findOne({ _id: id })) ?? stored;
+    const incident = await changeIncident(tx, { id, actor, ifMatch }, changes);
+    if (incident.unitIds.toSorted().join() !== formerUnitIds.toSorted().join())
+      tx.publish(
+        "incident.updated",
+        {
+          ...buildIncidentFields(incident),
+          text: incident.text,
+          formerUnitIds,
+          actorId: actor.userId,
+        },
+        aggregateOf(incident),
+      );
+    return viewIncident(incident, names);
+  });
 });
 
 export const linkTickets = implement("tickets.linkTickets", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, ticketIds } = params;
-  const { buildingId } = await findIncident(store.db, id, context);
-  const names = await loadBuildingName(context, buildingId);
+  const names = await loadIncidentNames(
+    context,
+    await findIncident(store.db, id, context),
+  );
   return store.inTransaction(async (tx) => {
     const incident = await changeIncident(tx, { id, actor, ifMatch }, {});
     await linkToIncident(tx, incident, ticketIds, actor.userId);
@@ -141,8 +191,10 @@ export const linkTickets = implement("tickets.linkTickets", async (context) => {
 export const resolveIncident = implement("tickets.resolveIncident", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, resolution } = params;
-  const { buildingId } = await findIncident(store.db, id, context);
-  const names = await loadBuildingName(context, buildingId);
+  const names = await loadIncidentNames(
+    context,
+    await findIncident(store.db, id, context),
+  );
   return store.inTransaction(async (tx) => {
     const resolvedFields = {
       status: "resolved",

@@ -53,13 +53,14 @@ export async function deadLetterPage({ id, reload, fail, pause }) {
     deadLetter.payload === null
       ? deadLetter.body
       : JSON.stringify(deadLetter.payload, null, 2);
-  const replay = () => {
-    const currentText = document.querySelector("textarea")?.value;
-    // A textarea turns every line break into \n, so do the same to the original text before checking for unsaved
-    // changes.
-    if (currentText === undefined || currentText === originalText.replace(/\r\n?/g, "\n"))
-      return act("replay", {});
-    fail(new Error("Save the change first, or reload the page to drop it."));
+  /** Disables the buttons that would send the stored payload while the field has another one. */
+  const markUnsaved = (/** @type {Event} */ { target }) => {
+    // A textarea turns every line break into \n, so do the same to the original text before comparing them.
+    const { value } = /** @type {HTMLTextAreaElement} */ (target);
+    const isUnsaved = value !== originalText.replace(/\r\n?/g, "\n");
+    for (const button of document.querySelectorAll(".replays"))
+      button.toggleAttribute("disabled", isUnsaved);
+    document.querySelector(".unsaved")?.toggleAttribute("hidden", !isUnsaved);
   };
   return html`<h1>${deadLetter.eventType} in ${deadLetter.consumer} ${badge(deadLetter.status)}</h1>
     ${drawFields([
@@ -95,15 +96,16 @@ export async function deadLetterPage({ id, reload, fail, pause }) {
         : []),
     ])}
     <p class="verbs">
-      ${isAllowed("replay") ? html`<button @click=${dryRun}>Dry run</button><button @click=${replay}>Replay</button>` : nothing}
+      ${isAllowed("replay") ? html`<button class="replays" @click=${dryRun}>Dry run</button><button class="replays" @click=${() => act("replay", {})}>Replay</button>` : nothing}
       ${isAllowed("discard") ? html`<button @click=${discard}>Discard</button>` : nothing}
       ${isAllowed("restore") ? html`<button @click=${() => act("restore", {})}>Restore</button>` : nothing}
+      <span class="unsaved hint" hidden>Save the change first, or reload the page to drop it.</span>
     </p>
     <h2>${deadLetter.payload === null ? "Body" : "Payload"}</h2>
     ${
       isAllowed("edit") && !deadLetter.bodyTruncated
         ? html`<form @submit=${edit}>
-            <textarea name="payload" rows="14" spellcheck="false" aria-label="Payload" .value=${originalText}></textarea>
+            <textarea name="payload" rows="14" spellcheck="false" aria-label="Payload" .value=${originalText} @input=${markUnsaved}></textarea>
             <p><button>Save the change</button> <span class="hint">The payload must match the contract. The event's id can't be changed.</span></p>
           </form>`
         : html`<pre>${originalText}</pre>`
