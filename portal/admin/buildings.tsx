@@ -89,7 +89,8 @@ function RemovedBuildings(): VNode | null {
               )
             }
           >
-            {address} · <a href={`/app/tickets?removed=${id}`}>{t.ticketsOfRemoved}</a>
+            {address} ·{" "}
+            <a href={inBuilding(id, "/app/desk?status=all")}>{t.ticketsOfRemoved}</a>
           </Row>
         ))}
       </Rows>

@@ -1,5 +1,4 @@
 import type { VNode } from "preact";
-import { useLocation } from "preact-iso/router";
 import type { Ticket } from "../api/api.ts";
 import { useApi, useList } from "../api/hooks.ts";
 import { PagedList } from "../ui/loaded.tsx";
@@ -8,12 +7,8 @@ import { TicketRows } from "./rows.tsx";
 import { terms } from "./terms.tsx";
 import { t } from "./words.ts";
 
-/** Lists the user's own tickets, or the history of a removed building, which has no desk. */
-export default function TicketList(): VNode {
-  const { removed: buildingId } = useLocation().query;
-  const tickets = useList("/tickets", {
-    query: { ...(buildingId ? { buildingId } : { own: true }), covers: "tiny" },
-  });
+export default function OwnTickets(): VNode {
+  const tickets = useList("/tickets", { query: { own: true, covers: "tiny" } });
   const unreadSubjects = useApi("/notifications/unread-subjects").data?.items;
   const markUnread = (ticket: Ticket) => ({
     ...ticket,
@@ -21,16 +16,14 @@ export default function TicketList(): VNode {
   });
   return (
     <Page
-      title={buildingId ? t.ofRemoved : terms.own}
+      title={terms.own}
       actions={
-        !buildingId && (
-          <a class="btn btn-primary" href="/app/tickets/new">
-            {terms.report}
-          </a>
-        )
+        <a class="btn btn-primary" href="/app/tickets/new">
+          {terms.report}
+        </a>
       }
     >
-      <PagedList query={tickets} empty={buildingId ? t.noneOfRemoved : t.none}>
+      <PagedList query={tickets} empty={t.none}>
         {(items) => <TicketRows tickets={items.map(markUnread)} />}
       </PagedList>
     </Page>

@@ -140,4 +140,15 @@ describeInChromium("the work on tickets", () => {
     await sees(page, /These 2 tickets will be assigned to nobody/);
     await look(page, "remove-caretaker");
   });
+
+  it("a manager reads a removed building's tickets from the list of buildings", async () => {
+    await report(nia, "The gutter leaks");
+    const path = `/buildings/${house.id}`;
+    const { affected } = await get(house.admin, `${path}/retirement-preview`);
+    await post(house.admin, `${path}/retire`, { affected });
+    await rest.settled();
+    const page = await logIn(max, "/app/admin/buildings", { viewport: DESK });
+    await link(page, "Its tickets").click();
+    await link(page, "The gutter leaks").waitFor();
+  });
 });
