@@ -54,14 +54,17 @@ export async function deadLetterPage({ id, reload, fail, pause }) {
       ? deadLetter.body
       : JSON.stringify(deadLetter.payload, null, 2);
   /** Disables the buttons that would send the stored payload while the field has another one. */
-  const markUnsaved = (/** @type {Event} */ { target }) => {
+  const markUnsaved = () => {
     // A textarea turns every line break into \n, so do the same to the original text before comparing them.
-    const { value } = /** @type {HTMLTextAreaElement} */ (target);
-    const isUnsaved = value !== originalText.replace(/\r\n?/g, "\n");
+    const value = document.querySelector("textarea")?.value;
+    const isUnsaved =
+      value !== undefined && value !== originalText.replace(/\r\n?/g, "\n");
     for (const button of document.querySelectorAll(".replays"))
       button.toggleAttribute("disabled", isUnsaved);
     document.querySelector(".unsaved")?.toggleAttribute("hidden", !isUnsaved);
   };
+  // The page is drawn into the existing elements, which may still be disabled from before a save.
+  requestAnimationFrame(markUnsaved);
   return html`<h1>${deadLetter.eventType} in ${deadLetter.consumer} ${badge(deadLetter.status)}</h1>
     ${drawFields([
       ["Id", drawId(deadLetter.id)],
