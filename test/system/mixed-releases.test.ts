@@ -153,7 +153,7 @@ async function listUnhandledEvents(read, since) {
       await read("analytics", "events", { eventType: "ticket.created" }),
     ).toHaveLength(total);
     const listNotified = (template) =>
-      read("notifications", "notifications", { template });
+      read("notifications", "notifications", { template, channel: "in_app" });
     await waitFor(async () => (await listNotified("ticket_reported")).length >= total, {
       message: "the manager's notifications",
     });
