@@ -6,6 +6,7 @@ import {
   buildTlsHint,
   explainTlsError,
   loadAmqpTlsFiles,
+  messageOfError,
   parseAmqpUrls,
 } from "#backbone/support";
 import { parseLogin } from "#shared/node/amqp-login";
@@ -37,7 +38,7 @@ export async function checkRabbit(
     } catch (error) {
       const fatalError = toFatalError(error, name);
       if (fatalError) throw fatalError;
-      const text = getErrorMessage(error);
+      const text = messageOfError(error);
       if (!waits && attempt === urls.length - 1)
         throw new StartError(
           `RabbitMQ does not answer (${text})`,
@@ -60,7 +61,7 @@ function toFatalError(error: unknown, name: string): StartError | undefined {
   const fault = explainTlsError(error, name, AMQP_TLS);
   if (fault) return new StartError(fault.reason, fault.remedy);
   // amqplib's errors of the handshake have no `code`, but their messages begin with RabbitMQ's.
-  const text = getErrorMessage(error);
+  const text = messageOfError(error);
   if (/^Handshake terminated by server: 403 /.test(text))
     return new StartError(
       `RabbitMQ refuses the login of ${name}`,
@@ -72,11 +73,4 @@ function toFatalError(error: unknown, name: string): StartError | undefined {
       `rabbitmqctl add_vhost and set_permissions, or correct ${name}`,
     );
   return undefined;
-}
-
-/** If all addresses of a name fail, such as both of `localhost`, Node's error has no message but a list of errors. */
-function getErrorMessage(error: unknown): string {
-  if (error instanceof AggregateError)
-    return error.errors.map(getErrorMessage).join("; ");
-  return error instanceof Error ? error.message : String(error);
 }

@@ -257,6 +257,9 @@ export function getErrorCode(error: unknown): string {
  */
 export function messageOfError(error: unknown): string {
   try {
+    // If all addresses of a name fail, such as both of `localhost`, Node's error has no message but a list of errors.
+    if (error instanceof AggregateError && !error.message)
+      return error.errors.map(messageOfError).join("; ");
     return String(error instanceof Error ? error.message : error);
   } catch {
     return "";
