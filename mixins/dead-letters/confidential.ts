@@ -7,7 +7,10 @@ import { parseEnvelopeFields } from "./incoming.ts";
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-/** Returns a dead letter's body as operators may see it. A confidential body without a readable payload is left out. */
+/**
+ * Returns an event's body as operators may see it. A confidential body is left out if it has no readable payload, or
+ * has an older version, whose fields may have other names.
+ */
 export function hideConfidential(
   content: Buffer,
   eventType: string,
@@ -16,7 +19,9 @@ export function hideConfidential(
   const def = registry.event(eventType)?.def;
   if (!def?.personal?.confidential) return content;
   const { payload, ...envelope } = parseEnvelopeFields(content);
-  if (!isObject(payload)) return Buffer.alloc(0);
+  const { version } = envelope;
+  const isOlder = version !== def.current && Object.hasOwn(def.versions, String(version));
+  if (!isObject(payload) || isOlder) return Buffer.alloc(0);
   return Buffer.from(
     JSON.stringify({ ...envelope, payload: blankPayload(def, payload) }),
   );

@@ -7,6 +7,7 @@ import {
   checkedAction,
   requireOperator,
 } from "../contracts/schema/checked-action.ts";
+import { hideConfidential } from "../dead-letters/confidential.ts";
 import {
   ATTEMPTS,
   type AttemptsEntry,
@@ -84,12 +85,20 @@ async function traceEvent(
           .toArray()
       : [],
   ]);
+  const hide = <T extends { eventType: string; body: string }>(record: T): T => ({
+    ...record,
+    body: hideConfidential(
+      Buffer.from(record.body),
+      record.eventType,
+      backbone.registry,
+    ).toString(),
+  });
   return {
     service,
-    outbox,
+    outbox: outbox.map(hide),
     inbox,
     failures: attempts?.failures ?? [],
-    deadLetter,
+    deadLetter: deadLetter && hide(deadLetter),
     audit,
   };
 }

@@ -118,7 +118,7 @@ const parseIdTime = (id: string): string =>
 
 function parsePayload(logEntry: EventDoc | null, row: TracedRow | undefined): unknown {
   if (logEntry) return JSON.parse(logEntry.payload);
-  return row ? (JSON.parse(row.body) as { payload: unknown }).payload : null;
+  return row?.body ? (JSON.parse(row.body) as { payload: unknown }).payload : null;
 }
 
 function describeCommit(

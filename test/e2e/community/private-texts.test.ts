@@ -82,6 +82,8 @@ it("a dead letter shows no text, and keeps it through an edit and a replay", asy
     await rest.as(admin).post(`${route}/replay`, {}),
     await read(`/ops/events/${eventId}`),
     await read("/ops/audit"),
+    await broker.call("community.traceEvent", { eventId }),
+    await broker.call("notifications.traceEvent", { eventId }),
   ];
   expect(JSON.stringify(responses)).not.toContain("spare key");
   await rest.settled();
