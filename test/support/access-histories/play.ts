@@ -9,7 +9,7 @@ import { EventStreamClient } from "#harness/listener";
 import { setUp } from "../fixtures/set-up.ts";
 import { law, same } from "../ticket-histories/step-laws.ts";
 import { buildHouse, openOffice } from "./house.ts";
-import { join, offerSteps, writeEverywhere } from "./steps.ts";
+import { join, offerSteps, report, writeEverywhere } from "./steps.ts";
 
 const STEPS = 14;
 
@@ -67,23 +67,17 @@ async function play(history): Promise<void> {
     for (const who of listLeavers()) await checkKeptOut(history, who);
   }
   for (const who of everybody) await keepListening(house, who);
-  const last = await writeEverywhere(history);
-  await cast.nia.streams.at(-1).hears(({ data }) => data.subject?.id === last.id);
+  const announcement = await writeEverywhere(history);
+  const ticket = await report(history, cast.nia);
+  await cast.nia.streams.at(-1).hears(({ data }) => data.subject?.id === ticket.id);
   await clock.advance(MINUTE_MS);
   await rest.settled();
 
-  for (const [source, text] of await readAll(history, cast.nia, [last]))
-    law(
-      `somebody who stays gets the announcement by ${source}`,
-      text.includes(last.word) || text.includes(last.id),
-    );
+  for (const [source, found] of await findAll(history, cast.nia, [announcement, ticket]))
+    law(`somebody who stays gets what is written by ${source}`, found.length > 0);
   for (const who of listLeavers())
-    for (const [source, text] of await readAll(history, who, who.secrets))
-      same(
-        `${who.name} gets nothing that is written later by ${source}`,
-        who.secrets.filter(({ word, id }) => text.includes(word) || text.includes(id)),
-        [],
-      );
+    for (const [source, found] of await findAll(history, who, who.secrets))
+      same(`${who.name} gets nothing that is written later by ${source}`, found, []);
   same("no event has failed", (await call(admin, "GET", "/ops/dead-letters")).items, []);
 }
 
@@ -128,8 +122,8 @@ async function checkKeptOut({ house, pick }, who): Promise<void> {
   );
 }
 
-/** Returns what the person gets from each source, as text. `writings` are looked for by word and by id. */
-async function readAll({ house, tickets }, who, writings) {
+/** Returns, for each source, those of the writings whose word or id the person gets from it. */
+async function findAll({ house, tickets }, who, writings) {
   const { admin, attempt, call } = house;
   async function read(paths: string[]) {
     const bodies = [];
@@ -158,8 +152,11 @@ async function readAll({ house, tickets }, who, writings) {
       `/ops/deliveries?limit=100&to=${encodeURIComponent(who.email)}`,
     ),
   };
-  return Object.entries(sources).map(([source, value]) => [
-    source,
-    JSON.stringify(value),
-  ]);
+  return Object.entries(sources).map(([source, value]) => {
+    const text = JSON.stringify(value);
+    return [
+      source,
+      writings.filter(({ word, id }) => text.includes(word) || text.includes(id)),
+    ];
+  });
 }

@@ -4,7 +4,7 @@
  */
 import { DAY_MS } from "#backbone/basics";
 
-export const hasReason = (who): boolean => Boolean(who.flat || who.role);
+const hasReason = (who): boolean => Boolean(who.flat || who.role);
 
 function endReason(who): void {
   Object.assign(who, { flat: undefined, role: undefined, isIn: false, hasLeft: true });
@@ -108,7 +108,7 @@ function offerKeys({ house, pick }) {
         const { contactId } = await house.findEntry(listed);
         await call(manager, "POST", `/contacts/${contactId}/invite`, {});
         const contacts = broker.backbone.database("residency").collection("contacts");
-        const { invitation } = await contacts.findOne({ _id: contactId });
+        const { invitation } = await contacts.findOne({ id: contactId });
         listed.isInvited = true;
         await handOutInvitation(listed, invitation.id);
       },
@@ -201,26 +201,31 @@ function offerEnds(history) {
 /** Offers the steps that write something which those who have left must not read. */
 function offerWritings(history) {
   const { house, pick, tickets } = history;
-  const { call, cast, flats } = house;
-  const reporter = pick(Object.values(cast).filter(({ isIn, role }) => isIn || role));
+  const reporter = pick(
+    Object.values(house.cast).filter(({ isIn, role }) => isIn || role),
+  );
   return [
     [
       tickets.length < 3 ? 5 : 1,
       `${reporter.name} reports a fault`,
-      () =>
-        write(history, async (text) => {
-          const ticket = await call(reporter, "POST", "/tickets", {
-            unitId: flats[reporter.flat ?? "A"],
-            category: "other",
-            title: text,
-            description: text,
-          });
-          tickets.push(ticket.id);
-          return ticket;
-        }),
+      () => report(history, reporter),
     ],
     [2, "max writes to all and answers every ticket", () => writeEverywhere(history)],
   ];
+}
+
+export function report(history, reporter) {
+  const { call, flats } = history.house;
+  return write(history, async (text) => {
+    const ticket = await call(reporter, "POST", "/tickets", {
+      unitId: flats[reporter.flat ?? "A"],
+      category: "other",
+      title: text,
+      description: text,
+    });
+    history.tickets.push(ticket.id);
+    return ticket;
+  });
 }
 
 /** Writes a text with a new word. The word and the id are a secret from everybody who has left. */
