@@ -208,6 +208,17 @@ export const residency = defineContract({
     exportPerson: exportPerson({
       residencies: Type.Array(ResidencySchema),
       contacts: Type.Array(ContactSchema),
+      formerContacts: Type.Optional(
+        Type.Array(
+          Type.Object({
+            residencyId: Id,
+            name: nullable(Type.String()),
+            email: nullable(Type.String()),
+            phone: nullable(Type.String()),
+          }),
+          { description: "How the person was listed when each residency ended." },
+        ),
+      ),
     }),
   },
 });

@@ -278,11 +278,21 @@ export async function saveResidency(
   }
 }
 
-/** Deletes the unit's contacts that are linked to this user, so that the user can't use them to join the unit again. */
+/**
+ * Deletes the unit's contacts that are linked to an ended residency's user, so that the user can't use them to join the
+ * unit again. The residency keeps how the person was listed.
+ */
 export async function deleteLinkedContacts(
   tx: Tx<"residency">,
-  { unitId, userId }: Pick<ResidencyDoc, "unitId" | "userId">,
+  { _id, unitId, userId }: ResidencyDoc,
 ): Promise<void> {
+  const contact = await contacts(tx).findOne({ unitId, userId });
+  if (!contact) return;
+  const { name = null, email, phone = null } = contact;
+  await residencies(tx).updateOne(
+    { _id },
+    { $set: { listedAs: { name, email, phone } } },
+  );
   await contacts(tx).deleteMany({ unitId, userId });
 }
 

@@ -41,6 +41,9 @@ export const exportPerson = implement(
           getPlaceNames(contact),
         ),
       ),
+      formerContacts: userResidencies.flatMap(({ _id: residencyId, listedAs }) =>
+        listedAs ? { residencyId, ...listedAs } : [],
+      ),
     };
   },
 );

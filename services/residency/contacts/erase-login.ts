@@ -74,6 +74,7 @@ export async function eraseDeletedUser(
   userId: string,
   account?: Account,
 ): Promise<void> {
+  await residencies(tx).updateMany({ userId }, { $unset: { listedAs: "" } });
   const userResidencies = await residencies(tx)
     .find({ userId }, { sort: { _id: -1 } })
     .toArray();

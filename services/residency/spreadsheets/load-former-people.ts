@@ -42,19 +42,17 @@ export async function loadFormerPeople(
   ]);
   const today = toLocalDay(tx.now, timeZone);
   const formerResidents = endedResidencies.flatMap((residency) => {
-    const { _id, userId, to, updatedAt, isVacated, method } = residency;
+    const { _id, userId, to, updatedAt, isVacated, method, listedAs } = residency;
     const account = accounts.get(userId);
     const isRetired = isVacated || retirementTimes.has(updatedAt.toISOString());
     if (isRetired && (to ?? today) >= today) return [];
     // Somebody who has deleted their account can be recognised only by the values that their contact had.
     if (!account && method !== "contact") return [];
     const endDay = toLocalDay(updatedAt, timeZone);
-    return toKnownPerson(_id, {
-      ...residency,
-      name: account?.displayName,
-      email: account?.email,
-      to: to && to < endDay ? to : endDay,
-    });
+    const stay = { ...residency, to: to && to < endDay ? to : endDay };
+    return [{ name: account?.displayName, email: account?.email }, listedAs].flatMap(
+      (details) => (details ? toKnownPerson(_id, { ...stay, ...details }) : []),
+    );
   });
   return [
     ...formerResidents,

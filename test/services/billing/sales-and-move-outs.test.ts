@@ -159,6 +159,25 @@ describe.each([
 });
 
 describe("importing the same file again", () => {
+  it("recognises a seller whose account has another name and address, until the account is deleted", async () => {
+    const seller = { ...SAM, phone: "+4930901820" };
+    const house = await openWith(seller, true);
+    const { userId } = house;
+    billing.users.set(userId, { displayName: "S. S.", email: "new@example.com" });
+    await moveOut(house);
+    const { leftOut } = await house.send([seller, { ...BEA, phone: seller.phone }]);
+    expect(leftOut).toMatchObject([
+      { code: "PERSON_LEFT" },
+      { code: "DETAIL_OF_PREDECESSOR" },
+    ]);
+    expect(await house.people()).toMatchObject([{ name: "Bea", phone: null }]);
+    const exportContacts = async () =>
+      (await residency.call("residency.exportPerson", { userId })).formerContacts;
+    expect(await exportContacts()).toMatchObject([{ name: "Sam", phone: seller.phone }]);
+    await residency.deliver("user.deleted", { userId, actorId: userId, version: 2 });
+    expect(await exportContacts()).toEqual([]);
+  });
+
   it("does not add a former tenant who has deleted their account", async () => {
     const house = await openWith(TOM, true);
     await moveOut(house);
