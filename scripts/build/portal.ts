@@ -118,7 +118,10 @@ async function bundle(
   return output.filter((file) => file.type === "chunk");
 }
 
-/** Returns the portal's CSS: Bootstrap, our theme, and each feature's `style*.css` in alphabetical order. */
+/**
+ * Returns the portal's CSS: Bootstrap, our theme, and each feature's `style*.css` in alphabetical order. Of the
+ * comments, only Bootstrap's licence notice is kept.
+ */
 async function buildStyleSheet(): Promise<string> {
   const featureSheets = (await readdir(SOURCE_DIR, { recursive: true }))
     .filter((name) => /\/style[\w.-]*\.css$/.test(name) && !name.startsWith("built/"))
@@ -129,7 +132,7 @@ async function buildStyleSheet(): Promise<string> {
   ];
   return (await Promise.all(sheets.map((file) => readFile(file, "utf8"))))
     .join("\n")
-    .replace("/*# sourceMappingURL=bootstrap.min.css.map */", "");
+    .replace(/\/\*(?!!).*?\*\//gs, "");
 }
 
 /**
