@@ -25,7 +25,7 @@ async function moveIn(
   // The API shows a flat's join code only once. If an interrupted attempt to create the demo has lost that response,
   // the repeated call returns undefined, and `waitForValue` requests a new code.
   const { code } = await waitForValue("A code", () =>
-    manager.call("POST", `/units/${id}/codes`, {}),
+    manager.call("POST", `/units/${id}/codes`, { relation }),
   );
   await person.call("POST", "/residencies", { relation, code });
   // Waits until the person can see the building, because other services learn of the residency through an event.

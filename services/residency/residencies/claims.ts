@@ -40,10 +40,16 @@ const ENDED_STATUSES = ["rejected", "revoked", "ended"] as const;
 const EPOCH = new Date(0);
 const DEFAULT_RELATION: Relation = "tenant";
 
+/** Owners read documents that others can't, so only a manager says who is one. */
+const claimsOwnership = (
+  relation: Relation | undefined,
+  given: { relation?: Relation | null },
+): boolean => relation === "owner" && given.relation !== "owner";
+
 /**
  * Lets the user join the unit with a code. A personal code joins its entry on the contact list. If the code may be in
- * the hands of somebody who has left, or was created before the user was removed from the unit, the request waits for a
- * manager's decision instead, and the code stays unused.
+ * the hands of somebody who has left, was created before the user was removed from the unit, or is not for an owner as
+ * the user claims to be, the request waits for a manager's decision instead, and the code stays unused.
  * @throws AlreadyClaimedError, CodeInvalidError, CodeExpiredError, CodeUsedUpError
  */
 export async function joinByCode(
@@ -66,6 +72,7 @@ export async function joinByCode(
     : (joinRequest.relation ?? codeDoc.relation ?? requestedResidency.relation);
   if (
     status === "claim_only" ||
+    claimsOwnership(relation, contact ?? codeDoc) ||
     codeDoc.createdAt <= (await findLastRemovalTime(tx, userId, unit._id))
   )
     return loadResidencyView(
@@ -99,7 +106,9 @@ export async function joinByContactList(
     tx,
     joinRequest,
   );
-  const contact = email === null ? null : await findContact(tx, unit, email, userId);
+  const listed = email === null ? null : await findContact(tx, unit, email, userId);
+  const contact =
+    listed && !claimsOwnership(joinRequest.relation, listed) ? listed : null;
   // Repeating a pending request is allowed only if the user has been added to the contact list since, which then
   // verifies the request.
   if (existingResidency && (existingResidency.status !== "pending" || !contact))

@@ -71,7 +71,9 @@ describe("an owner who deletes her user account", () => {
       relation: "owner",
     };
     if (listedAs) await post(`/units/${id}/contacts`, entry);
-    const { code } = listedAs ? {} : await post(`/units/${id}/codes`);
+    const { code } = listedAs
+      ? {}
+      : await post(`/units/${id}/codes`, { relation: "owner" });
     await post("/residencies", { unitId: id, code, relation: "owner" }, owner);
     return { ...owner, unitId: id };
   }

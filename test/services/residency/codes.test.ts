@@ -126,6 +126,25 @@ describe("a unit's code", () => {
   });
 });
 
+it.each([
+  ["owner", undefined, "pending"],
+  ["owner", "tenant", "pending"],
+  ["owner", "owner", "verified"],
+  ["family", "tenant", "verified"],
+])(
+  "whoever calls themselves %s, with a code or an entry for a %s, is %s",
+  async (relation, given, status) => {
+    const unitId = await newUnit();
+    const fields = given ? { relation: given } : {};
+    const byCode = await join(await newCode(unitId, fields), { relation });
+    const email = `${newId()}@example.com`;
+    await list(unitId, { email, ...fields });
+    residency.answers["iam.userExists"] = { exists: true, displayName: "Karl", email };
+    const byList = await residency.as(newUser())("residency.claim", { unitId, relation });
+    expect([byCode, byList]).toMatchObject(Array(2).fill({ relation, status }));
+  },
+);
+
 describe("a personal code", () => {
   it("joins its entry once, with the entry's relation and days, although somebody else leaves", async () => {
     const unitId = await newUnit();

@@ -197,7 +197,9 @@ const sell: Step = async (stage) => {
   }
   if (!login) return;
   const { code } =
-    way === "code" ? await stage.ask(boss, "POST", `/units/${unitId}/codes`, {}) : {};
+    way === "code"
+      ? await stage.ask(boss, "POST", `/units/${unitId}/codes`, { relation: "owner" })
+      : {};
   house.owner.residencyId = (
     await stage.ask(login, "POST", "/residencies", { unitId, code, relation: "owner" })
   ).id;

@@ -145,7 +145,7 @@ export async function setUpBillingWithResidency() {
     async join(unitId, displayName, { email = null, relation = "owner" } = {}) {
       const user = newUser();
       users.set(user.userId, { displayName, email });
-      const { code } = await records("createCode", { id: unitId });
+      const { code } = await records("createCode", { id: unitId, relation });
       const claim = await callResidencyAs(user)("claim", { unitId, code, relation });
       // While a listed person is about to leave, a code only makes a claim.
       return claim.status === "pending"

@@ -33,7 +33,9 @@ async function deleteOwnersLogin(office: Office): Promise<void> {
   const { id: unitId } = await post(`${building}/units`, { name: "B2" });
   const owner = await rest.newPerson(people.admin, "Olga");
   const { code } = await post(`/units/${unitId}/codes`);
-  await send(office, owner, "POST /residencies", { unitId, code, relation: "owner" });
+  const claim = { unitId, code, relation: "owner" };
+  const { id, status } = await send(office, owner, "POST /residencies", claim);
+  if (status === "pending") await post(`/residencies/${id}/verify`);
   await quiet();
   await rest.ok(204, rest.as(owner).call("DELETE", "/users/me"));
   await quiet();
