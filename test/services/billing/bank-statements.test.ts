@@ -434,7 +434,12 @@ describe("the check before closing a period", () => {
       amount: 25_000,
     });
     await call("billing.issueRun", { id: runId });
-    const warnings = ["bank_unproven", "transfers_waiting", "fees_uncharged"];
+    const warnings = [
+      "bank_unproven",
+      "transfers_waiting",
+      "fees_uncharged",
+      "fees_booked_later",
+    ];
     expect(
       await call("billing.closePeriod", { id: buildingId, until: "2026-03-31" }),
     ).toMatchObject({

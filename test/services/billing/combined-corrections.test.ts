@@ -249,7 +249,7 @@ it.each([
   },
 );
 
-it("a marketplace job's bill that was settled manually is reopened when the bank statement with its payment is withdrawn", async () => {
+it("a marketplace job's bill that release 1.9.0 has settled manually is reopened when the bank statement with its payment is withdrawn", async () => {
   const { id: buildingId, upload, balances } = await billing.openHouse();
   const [id, now] = [newId(), billing.clock()];
   await billing.db.collection("job_bills").insertOne({
@@ -275,13 +275,21 @@ it("a marketplace job's bill that was settled manually is reopened when the bank
   const readStatus = async () =>
     (await call("billing.listJobBills", { id: buildingId })).items[0].status;
   const [parts, other] = [await spend("4.00", "5.00"), await spend("10.00")];
-  await call("billing.settleJobBill", { id });
+  /** Settles the bill as release 1.9.0 did, without a link to its debits. */
+  async function settle() {
+    const { items: debits } = await call("billing.listJobBillDebits", { id });
+    await call("billing.settleJobBill", { id, transferIds: debits.map(({ id }) => id) });
+    await billing.db
+      .collection("job_bills")
+      .updateOne({ _id: id }, { $unset: { debits: "" } });
+  }
+  await settle();
   await billing.clock.advance(DAY_MS);
   await withdraw(await spend("1.00"));
   expect(await readStatus()).toBe("paid");
   await withdraw(parts);
   expect(await readStatus()).toBe("open");
-  await call("billing.settleJobBill", { id });
+  await settle();
   expect((await call("billing.reopenJobBill", { id })).status).toBe("open");
   await withdraw(other);
   expect(await balances(day(-1))).toEqual({});

@@ -661,7 +661,7 @@ describe("removed flats", () => {
     await records("retireUnit", { id: house.unitId, affected: { contacts: 1 }, lastDay });
     await records("retireUnit", {
       id: other.unitId,
-      affected: { residents: 1, codes: 1 },
+      affected: { residents: 1 },
       lastDay,
     });
     expect(await previewCharges(house, APRIL)).toEqual(["Anna Meier 31000", "Ben 31000"]);
@@ -768,31 +768,20 @@ describe("the list of a month's fees", () => {
 });
 
 describe("a sale that is recorded late", () => {
-  async function sell(house) {
-    await records("updateContact", { id: house.contactId, to: "2025-03-10" });
-    await house.list(house.unitId, { name: "Bert", from: "2025-03-11" });
-    await house.correct();
-    expect(await house.preview(MARCH)).toMatchObject({
-      missing: [],
-      wrong: 0,
-      mispriced: 0,
-    });
-  }
-
-  it.each([
-    [34_000, true, 10_000],
-    [34_000, false, 10_000],
-    [31_000, true, 10_000],
-    [31_000, false, 7_000],
-  ])(
-    "a €30 credit note on a fee of %d cents still applies, unless it refunded an overcharge or the buyer's days (mistake: %s)",
-    async (amount, isMistake, owed) => {
+  it.each([31_000, 34_000])(
+    "a credit note on a fee of %d cents does not lower the seller's debt if it is no discount",
+    async (amount) => {
       const house = await openCharged({ name: "Anna" }, { amount });
       await bill("updatePlan", { id: house.planId, amount: 31_000 });
       const [{ id }] = await house.invoices();
-      await bill("creditInvoice", { id, amount: 3_000, reason: "Agreed", isMistake });
-      await sell(house);
-      expect(await house.balances()).toEqual([`Anna ${owed}`, "Bert 21000"]);
+      await bill("creditInvoice", { id, amount: 3_000, reason: "Agreed" });
+      await records("updateContact", { id: house.contactId, to: "2025-03-10" });
+      await house.list(house.unitId, { name: "Bert", from: "2025-03-11" });
+      await expect(house.correct()).rejects.toMatchObject({
+        code: "NOTE_ANSWER_INVALID",
+      });
+      await house.answer(() => 0, { runId: house.runId });
+      expect(await house.balances()).toEqual(["Anna 10000", "Bert 21000"]);
     },
   );
 
