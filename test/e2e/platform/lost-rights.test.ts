@@ -382,9 +382,9 @@ describe("notifications after losing access", () => {
     return JSON.stringify(await Promise.all(answers));
   }
 
-  it("a dismissed caretaker keeps notifications about their own tickets, but not about others' tickets", async () => {
+  it("a dismissed caretaker who lives in the building keeps notifications about their own tickets, but not about others' tickets", async () => {
     const carl = await newStaff(rest, admin, "Carl-dismissed", buildingId);
-    await rest.settled();
+    await rest.moveIn(carl, manager, unitId);
     await report(manager, "The key is under the mat");
     await report(carl, "My ladder is broken");
     expect(await readEverything(carl)).toContain("under the mat");
