@@ -89,6 +89,8 @@ const { markers, before, after, inboxes } = await setUp(async (defer) => {
     await asOlga("iam.updateMe", { displayName: TEXT });
     await asOlga("iam.changeEmail", { email: TEXT, currentPassword: password });
     await asOlga("iam.putAvatar", { name: TEXT });
+    const [{ id }] = (await rest.as(olga).get("/residencies")).body.items;
+    await asOlga("residency.requestPartner", { id, name: TEXT, email: TEXT });
     await asOlga("ai.ask", { buildingId, question: TEXT });
     await asOlga("ai.proposeRequest", { text: TEXT });
   }
@@ -230,6 +232,7 @@ const { markers, before, after, inboxes } = await setUp(async (defer) => {
     for (const send of [asCustomer, asProvider])
       await send("marketplace.createReview", { id: jobId, stars: 5, text: TEXT });
     await step(asCustomer, jobId, "disputed");
+    await asProvider("marketplace.answerJobDispute", { id: jobId, text: TEXT });
   }
 
   await useAccount();

@@ -61,6 +61,8 @@ it("hiding a post drops its queued e-mails, blanks its in-app notifications, and
   expect((await of(decided, "in_app"))[0]?.variables).toEqual({
     title: "Drill",
     to: "hidden",
+    isDecided: false,
+    note: null,
   });
   // Simulates a notification that a concurrent transaction was writing while the post was hidden.
   const late = {
