@@ -31,8 +31,8 @@ const slow = defineContract({
     list: action({
       summary: "Takes a spreadsheet",
       access: "public",
-      params: { csv: Type.String() },
-      result: Type.Object({ csv: Type.String() }),
+      params: { file: Type.String() },
+      result: Type.Object({ file: Type.String() }),
       rest: { method: "POST", path: "/lists", textBody: buildTableBody(1_000) },
     }),
     take: action({
@@ -98,6 +98,6 @@ describe("requests that exceed REQUEST_TIMEOUT_MS", () => {
 
   it("a CSV upload does not time out", async () => {
     const response = await post("/lists", "text/csv", "unit\n1a");
-    expect(await response.json()).toEqual({ csv: "unit\n1a" });
+    expect(await response.json()).toEqual({ file: btoa("unit\n1a") });
   });
 });

@@ -200,9 +200,12 @@ const sell: Step = async (stage) => {
     way === "code"
       ? await stage.ask(boss, "POST", `/units/${unitId}/codes`, { relation: "owner" })
       : {};
-  house.owner.residencyId = (
-    await stage.ask(login, "POST", "/residencies", { unitId, code, relation: "owner" })
-  ).id;
+  const claim = { unitId, code, relation: "owner" };
+  const { id, status } = await stage.ask(login, "POST", "/residencies", claim);
+  // A code only makes a claim until a listed seller's last day has ended.
+  if (status === "pending")
+    await stage.ask(boss, "POST", `/residencies/${id}/verify`, {});
+  house.owner.residencyId = id;
 };
 
 const link: Step = async (stage) => {
