@@ -15,6 +15,7 @@ export interface AllowedChange {
 
 const TRADESPERSON = "clara.clean@example.com";
 const NO_NEIGHBOUR = "A tradesperson is no neighbour.";
+const RECORDED_BY_STAFF = "A ticket that a caretaker has recorded goes to the building.";
 
 /**
  * Returns the recorded effects without the tradesperson's notifications of posts, which the current code doesn't send.
@@ -132,5 +133,27 @@ export const CHANGED: readonly AllowedChange[] = [
     route: /^\/ops\/billing\/reconciliation$/,
     field: /^items\.length$/,
     reason: "It asks the payment provider, whose data are not in the recording.",
+  },
+  {
+    route: /retirement-preview$/,
+    field: /^affected\.(codes|contacts)$/,
+    reason: "It counted used codes, and residents as contacts too.",
+  },
+  {
+    route: /^\/payer-accounts\/\{id\}\/statement$/,
+    field: /^lines\[\]\.text$/,
+    is: /^(Price|Paid in advance|Refunded|Held back) /,
+    reason: "A job's lines say which step of the job they are.",
+  },
+  {
+    route: /^\/tickets(\/\{id\})?$/,
+    field: /^(items\[\]\.)?version$/,
+    reason: RECORDED_BY_STAFF,
+  },
+  {
+    as: "sam.staff@example.com",
+    route: /^\/(start|users\/me\/export)$/,
+    field: /^(services\.tickets\.)?tickets\.length$/,
+    reason: RECORDED_BY_STAFF,
   },
 ];
