@@ -513,7 +513,7 @@ describe.each(apps)(
         ["RangeError", "Replay all open ones"],
       ]) {
         await page.getByRole("link", { name, exact: true }).first().click();
-        await page.getByText(text).first().waitFor();
+        await page.getByText(text).filter({ visible: true }).first().waitFor();
       }
       await api("topics", { _id: "milk" });
       await page.getByRole("button", { name: "Replay all open ones" }).click();
