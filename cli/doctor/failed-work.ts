@@ -64,6 +64,6 @@ export function checkFailedWork(failedWork: readonly FailedWork[]): string {
     failedWork
       .map(({ code, service, count }) => `${service} has ${LABELS[code]}: ${count}`)
       .join(", "),
-    "see their errors, and retry or discard them at /console (docs/operators/dead-letters.md)",
+    "see their errors, and retry or discard them at /console (docs/operators/operations.md#dead-letters)",
   );
 }
