@@ -46,7 +46,7 @@ The endpoint also has the standard metrics of \`prom-client\`, whose names begin
 ## Moleculer's names
 
 If you have dashboards that were made for Moleculer's own Prometheus reporter, they can use the metrics below. Each has the labels \`namespace\` and \`node\`. If a dashboard
-expects the label \`nodeID\`, [let Prometheus add it](older-releases.md#metrics).
+expects the label \`nodeID\`, add \`metric_relabel_configs: [{ source_labels: [node], target_label: nodeID }]\` to the scrape configuration.
 
 | Names | Further labels | Meaning |
 |---|---|---|
