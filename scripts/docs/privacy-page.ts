@@ -54,51 +54,32 @@ export function renderPrivacyPage(contracts: readonly Contract[]): string {
   return [
     GENERATED_NOTICE,
     "# Personal data",
-    "This page lists which personal data Residents stores, why, who receives them, and for how long. It is the part of the record of processing activities " +
-      "(article 30 of the GDPR) that the software can provide. As the operator, you must add your name and contact details, and your contracts with the recipients.",
+    "This page is the software's part of the record of processing activities (article 30 of the GDPR). Add your name and contact details, and your contracts with the recipients.",
     "## Exporting and deleting a person's data",
-    renderTable(
-      ["Who", "Wants to", "Request"],
-      [
-        [
-          "a user",
-          "download their data, with links to their files",
-          inlineCode("GET /api/v1/users/me/export"),
-        ],
-        ["a user", "delete their account", inlineCode("DELETE /api/v1/users/me")],
-        [
-          "an administrator",
-          "delete the account of somebody who can't log in or has died",
-          inlineCode("DELETE /api/v1/users/{id}"),
-        ],
-      ],
-    ),
+    "A user downloads their data with `GET /users/me/export`, and deletes their account with `DELETE /users/me`. " +
+      "For somebody who can't log in or has died, an administrator uses `DELETE /users/{id}`.",
     WITHHELD_SECTION,
     "When an account is deleted, every service erases that person's data within about two minutes ([how this works](../contributors/adr/0010-personal-data-is-declared.md)). " +
-      "Restoring a backup can bring a deleted account back, and [the page on backups](backup.md#deleted-accounts) says what to do then. " +
-      "MongoDB's oplog, its log of recent writes, keeps erased data until newer writes replace them, which can take weeks or months. To shorten that time, lower MongoDB's setting " +
-      "`oplogSizeMB`. On a running server, use the command `db.adminCommand({ replSetResizeOplog: 1, size: 990 })` on each member; 990 MB is the minimum.",
+      "Restoring a backup can [bring a deleted account back](backup.md#deleted-accounts). MongoDB's log of recent writes, the oplog, can keep erased data for months. " +
+      "To shorten that time, run `db.adminCommand({ replSetResizeOplog: 1, size: 990 })` on each member, which sets the minimum size in MB.",
     "The record of who owns or rents a flat is not deleted with the account, because the property management needs it to fulfil its contract (article 6(1)(b)). " +
       "[That record stays](../managers/rights.md#when-an-owner-or-tenant-deletes-their-login) until a manager erases it. Another page says [who may read which data](../managers/rights.md).",
     "## Purposes and data",
-    "Each section below describes one service, with the purpose for which it stores data. Services pass data to each other in two ways: in events, and in their responses " +
-      "to calls. For example, `notifications` calls `billing` to get an invoice and its recipient. Each section names the services that receive data in these ways.",
-    "Three more flows apply to all services, and are not repeated below. Every service may look up a user's name, roles and flat. A person's export collects their data " +
-      "from all services. And operators can read events and dead letters.",
+    "Each section names a service's purpose, its personal data, the services that get the data from its events or by calling it, and what remains after an account is deleted. " +
+      "In addition, every service may look up a user's name, roles and flat, an export collects data from all services, and operators can read events and dead letters.",
     ...dataContracts.map((contract) =>
       renderServiceSection(contract, contracts, sources),
     ),
     "## External recipients",
-    "Residents sends data to these recipients only if you have configured them with the setting in the last column.",
+    "A recipient gets data only if you have configured it.",
     renderRecipients(dataContracts),
     LOG_SECTION,
     "## Retention",
     "The data in this table are deleted automatically. Where it names a setting, you can change the period, and the default is in brackets.",
     renderRetention(dataContracts),
-    "To see what will be deleted, use the command `retention` in the REPL, or `GET /api/v1/ops/retention`. Before you change a setting, give the command the option `--days` " +
-      "to preview the effect of another period.",
+    "`retention` in the REPL shows what will be deleted, and its option `--days` previews another period.",
     "Everything else is kept until the person or a manager deletes it. Invoices, payments, the ledger and audit logs are never deleted " +
-      "automatically, because the law prescribes how long they must be kept. The field `retentionYears` in a building's billing settings is only a note. Nothing is deleted when those years have passed.",
+      "automatically, because the law prescribes how long they must be kept. The billing setting `retentionYears` is only a note.",
     "",
   ].join("\n\n");
 }
@@ -113,11 +94,11 @@ function renderServiceSection(
   return [
     `### ${service}`,
     [
-      `Purpose: ${purpose}\n`,
+      `${purpose}\n`,
       `- Personal data: ${listPersonalData(contract).join(", ")}`,
-      `- Services that receive its events: ${listConsumers(contract, contracts).join(", ") || "none"}`,
-      `- Services that call it: ${listCallers(contract, sources).join(", ") || "none"}`,
-      `- What remains after an account is deleted: ${afterDeletion}`,
+      `- Events go to: ${listConsumers(contract, contracts).join(", ") || "none"}`,
+      `- Called by: ${listCallers(contract, sources).join(", ") || "none"}`,
+      `- What remains: ${afterDeletion}`,
     ].join("\n"),
   ].join("\n\n");
 }
