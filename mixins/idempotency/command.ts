@@ -10,6 +10,7 @@ import { createHash } from "node:crypto";
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
 import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
+import { noteChange } from "../outbox/call-deadline.ts";
 import type { KeyedMeta } from "../outbox/join-or-begin.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
 import type { Store } from "../outbox/store.ts";
@@ -161,6 +162,7 @@ async function runAndStoreResponse<O extends string>(
    * fails.
    */
   let commitOutcome: Promise<{ progress?: ActionProgress } | undefined> | undefined;
+  let hasBegun = false;
   const inTransaction: Store<O>["inTransaction"] = (work, options) =>
     findOuterTx(db, ctx)
       ? store.inTransaction(work, options)
@@ -170,6 +172,7 @@ async function runAndStoreResponse<O extends string>(
       throw new Error(
         `${ctx?.action?.name ?? "An action"} was called with an idempotency key, so all its writes must be in one transaction.`,
       );
+    hasBegun = true;
     let storedJson = "";
     const result = store
       .inTransaction(async (tx) => {
@@ -200,7 +203,8 @@ async function runAndStoreResponse<O extends string>(
   try {
     const result = await run({ db, inTransaction });
     // If the command has committed no transaction, an empty one is committed here to store the response for repeated
-    // requests.
+    // requests. It must commit however late it is, because the command may have had other effects.
+    noteChange(ctx);
     if (!(await commitOutcome)) await inTransaction(async () => result);
     const answer = toResponse(result);
     await (await commitOutcome)?.progress?.finish(serializeResponse(answer));
@@ -219,6 +223,12 @@ async function runAndStoreResponse<O extends string>(
     )
       await inTransaction(async () => null).catch(() => {});
     await (await commitOutcome)?.progress?.fail();
+    // A check before the transaction may have failed because of the duplicate's commit, too.
+    if (
+      !hasBegun &&
+      (await hasConcurrentDuplicate(db, command, error).catch(() => false))
+    )
+      throw new KeyInUseError();
     throw error;
   }
 }

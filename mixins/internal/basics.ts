@@ -19,6 +19,7 @@ export {
   MalformedUploadError,
   NotFoundError,
   notFound,
+  OverloadedError,
   RateLimitedError,
   rateLimited,
   tooLarge,

@@ -7,6 +7,13 @@ import { abortOrphanedTransactions } from "../../mongo/orphans.ts";
 import { affectsAllOperations, isWriteConflict } from "../../util/errors/failure.ts";
 import { runDetached } from "../../util/process/async-context.ts";
 import type { BackgroundSlots } from "../../util/process/background-slots.ts";
+import { deferred } from "../../util/values/deferred.ts";
+import type { CallDeadline } from "../call-deadline.ts";
+
+export interface QueueItem {
+  /** If the item is too late for its caller, it is rejected instead of committed. */
+  readonly deadline?: CallDeadline | undefined;
+}
 
 export interface CommitQueueOptions<T, R> {
   readonly client: MongoClient;
@@ -37,14 +44,14 @@ export interface CommitQueueOptions<T, R> {
   onEmpty?(): void;
 }
 
-interface Caller<R> {
+interface Caller<R> extends QueueItem {
   readonly enqueuedAt: number;
   resolve(result: R): void;
   reject(error: unknown): void;
 }
 type Groups<M> = readonly (readonly M[])[];
 
-export class CommitQueue<T extends object, R> {
+export class CommitQueue<T extends QueueItem, R> {
   readonly #options: CommitQueueOptions<T, R>;
   readonly #waitingItems: (T & Caller<R>)[] = [];
   #runningGroups: readonly T[][] = [];
@@ -59,15 +66,19 @@ export class CommitQueue<T extends object, R> {
    * @throws the error that the item would have caused in a transaction of its own
    */
   add(item: T): Promise<R> {
-    return new Promise((resolve, reject) => {
-      this.#waitingItems.push({
-        ...item,
-        enqueuedAt: performance.now(),
-        resolve,
-        reject,
-      });
-      this.#startIfDue();
-    });
+    const { promise, resolve, reject } = deferred<R>();
+    const waitingItem = { ...item, enqueuedAt: performance.now(), resolve, reject };
+    this.#waitingItems.push(waitingItem);
+    this.#startIfDue();
+    if (!item.deadline || this.#waitingItems.at(-1) !== waitingItem) return promise;
+    // The timer tells the caller while it is still waiting, even if the running transaction hangs. It has a small
+    // margin, because Node's timers may fire a millisecond early.
+    const delayMs = Math.max(0, Math.ceil(item.deadline.at - performance.now())) + 2;
+    const timer = setTimeout(() => {
+      const index = this.#waitingItems.indexOf(waitingItem);
+      if (index >= 0 && rejectIfLate(waitingItem)) this.#waitingItems.splice(index, 1);
+    }, delayMs);
+    return promise.finally(() => clearTimeout(timer));
   }
 
   #startIfDue(): void {
@@ -95,6 +106,12 @@ export class CommitQueue<T extends object, R> {
   }
 }
 
+function rejectIfLate({ deadline, reject }: Caller<never>): boolean {
+  const error = deadline?.check();
+  if (error) reject(error);
+  return error !== undefined;
+}
+
 /**
  * Commits the items in one transaction, and resolves or rejects each item's promise. It never rejects itself.
  * After a failure, the items are split into halves. These are tried one after the other, because in parallel they would
@@ -109,6 +126,9 @@ async function commitTogether<T, R, M extends T & Caller<R>>(
   const leftovers: M[] = [];
   let groups: Groups<M> = [items];
   for (let [group, ...laterGroups] = groups; group; [group, ...laterGroups] = groups) {
+    group = group.filter((item) => !rejectIfLate(item));
+    groups = laterGroups;
+    if (group.length === 0) continue;
     const remainingMs = Math.max(0, deadline - performance.now());
     const conflictRetryMs =
       group.length === 1 ? remainingMs : Math.min(splitAfterMs, remainingMs);
@@ -116,7 +136,6 @@ async function commitTogether<T, R, M extends T & Caller<R>>(
       const results = await commit(group, laterGroups.length === 0 ? conflictRetryMs : 0);
       for (const [index, result] of results.entries()) group[index]?.resolve(result);
       leftovers.push(...group.slice(results.length));
-      groups = laterGroups;
     } catch (error) {
       if (isWriteConflict(error)) await abortOrphanedTransactions(client);
       groups = planAfterFailure(error, group, laterGroups, remainingMs > 0);

@@ -5,11 +5,11 @@
  */
 import type { MongoClient } from "mongodb";
 import { type CollectionWrites, sendWrites } from "../../mongo/batching/send-writes.ts";
-import type { SendWrites } from "../../mongo/batching/write-buffer.ts";
 import { RETRY_DEADLINE_MS, withTransaction } from "../../mongo/with-transaction.ts";
 import { formatId } from "../../util/values/ids.ts";
 import { groupBy } from "../../util/values/records.ts";
-import { CommitQueue } from "./commit-queue.ts";
+import { type CallDeadline, throwIfLate } from "../call-deadline.ts";
+import { CommitQueue, type QueueItem } from "./commit-queue.ts";
 
 /** While fewer commits than this are running, the next commit starts immediately. */
 const TARGET_CONCURRENCY = 2;
@@ -25,7 +25,12 @@ const MAX_WAIT_MS = 50;
  */
 const CONTENDED_WAIT_MS = 1_000;
 
-interface WriteOnlyTransaction {
+export type WriteOnlyCommits = (
+  writes: readonly CollectionWrites[],
+  deadline?: CallDeadline,
+) => Promise<void>;
+
+interface WriteOnlyTransaction extends QueueItem {
   readonly writes: readonly CollectionWrites[];
   readonly size: number;
   readonly targets: readonly string[];
@@ -35,7 +40,7 @@ interface WriteOnlyTransaction {
  * Returns a function that commits a transaction's writes, possibly together with those of other transactions. Create
  * one for each database, so that a database that rejects writes does not delay the others.
  */
-export function createWriteOnlyCommits(client: MongoClient): SendWrites {
+export function createWriteOnlyCommits(client: MongoClient): WriteOnlyCommits {
   const queue = new CommitQueue<WriteOnlyTransaction, void>({
     client,
     waitMs: computeWaitMs,
@@ -45,15 +50,19 @@ export function createWriteOnlyCommits(client: MongoClient): SendWrites {
     async commit(members, conflictRetryMs) {
       await withTransaction(
         client,
-        (session) => sendWrites(client, session, mergeWrites(members)),
+        async (session) => {
+          for (const { deadline } of members) throwIfLate(deadline);
+          await sendWrites(client, session, mergeWrites(members));
+        },
         { conflictRetryMs, beforeCommit: "service.in-transaction" },
       );
       return members.map(() => undefined);
     },
   });
-  return (writes) =>
+  return (writes, deadline) =>
     queue.add({
       writes,
+      deadline,
       size: writes.reduce((sum, group) => sum + group.writes.length, 0),
       targets: writes.flatMap(listTargets),
     });

@@ -157,6 +157,12 @@ export const CommitUnknownError = unavailable(
   "The change may or may not have been saved. Repeat the request only with the idempotency key that it had, or check first whether it took effect.",
   { tellReason: true },
 );
+/** The request was rejected before it changed anything, because too many others were waiting or its time was up. */
+export const OverloadedError = unavailable(
+  "OVERLOADED",
+  "The server is busy, and this request has changed nothing. Repeat it shortly, with the same idempotency key if it had one.",
+  { tellReason: true },
+);
 /** `tx` was used after the transaction's callback had returned, usually because a promise was not awaited. */
 export const TransactionEndedError = errorsOf(500)(
   "TRANSACTION_ENDED",

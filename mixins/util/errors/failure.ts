@@ -16,7 +16,7 @@ import {
 } from "mongodb";
 import { getField } from "../values/get-field.ts";
 import { DATA_ERRORS } from "./data-errors.ts";
-import { CommitUnknownError } from "./errors.ts";
+import { CommitUnknownError, OverloadedError } from "./errors.ts";
 import { isFromApplication, rethrowFromBackbone } from "./origin.ts";
 
 const WRITE_CONFLICT = 112;
@@ -181,6 +181,10 @@ export const isServiceUnavailable = (error: unknown): boolean =>
     : // Moleculer skips a call if the caller's own time limit has already passed.
       error instanceof Errors.RequestSkippedError ||
       getField(error, "code") === "UNAVAILABLE");
+
+/** Returns whether the library has rejected a call's first transaction, because the call's time was nearly up. */
+export const isOverloaded = (error: unknown): boolean =>
+  getField(error, "type") === OverloadedError.code;
 
 /** Returns whether an operation has failed without any response, because the server or the network is down. */
 export const isServerUnreachable = (error: unknown): boolean =>

@@ -1,6 +1,7 @@
 /** Tests what a code allows after a move-out or a sale, personal codes, and the merging of two entries. */
 import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "@jest/globals";
+import { Context } from "moleculer";
 import { DAY_MS, newId } from "#backbone/basics";
 import { codes } from "../../../services/residency/repository.ts";
 import schema from "../../../services/residency/residency.service.ts";
@@ -242,6 +243,17 @@ it("prints the units' codes in the order of the letter boxes, and personal codes
   ]);
   const code = letter.replaceAll(" ", "").match(/[A-Z0-9]{5}-[A-Z0-9]{5}/)[0];
   expect(await join(code)).toMatchObject({ relation: "owner", from: "2020-01-01" });
+});
+
+it("stores no codes if the time of the request for a sheet is up", async () => {
+  const id = await newBuilding();
+  const { id: unitId } = await asAdmin("residency.createUnit", { id, name: "1" });
+  const options = { timeout: 60_000, meta: { actor: newActor("admin") } };
+  const ctx = Context.create(residency.broker, null, { id }, options);
+  ctx.startHrTime = [process.hrtime()[0] - 60, 0];
+  const printing = residency.broker.call("residency.createCodeSheet", { id }, { ctx });
+  await expect(printing).rejects.toMatchObject({ type: "OVERLOADED" });
+  expect(await listStatuses(unitId)).toEqual([]);
 });
 
 describe("merging two entries", () => {

@@ -17,7 +17,7 @@ const collator = new Intl.Collator("en", { numeric: true });
 
 /**
  * Creates a join code for each selected unit or person, up to 500, and returns the codes as a printable PDF. The codes
- * are stored only after the PDF is ready, so that a failure to draw it leaves no valid codes that nobody has seen.
+ * are stored only after the PDF is ready, so that a failure or a time-out leaves no valid codes that nobody has seen.
  */
 export const createCodeSheet = implement(
   "residency.createCodeSheet",
