@@ -2,7 +2,7 @@
  * Reserves a booking's time and its part of the weekly quota, and retries the transaction if other bookings conflict
  * with it.
  */
-import type { Document } from "mongodb";
+import type { Db, Document } from "mongodb";
 import type { Store, Tx } from "#backbone";
 import { isDuplicateKey, isWriteConflict } from "#backbone/support";
 import { KeyedQueue } from "#shared/flow/keyed-queue";
@@ -25,12 +25,25 @@ export async function reserveTime(
   resource: BookableResourceDoc,
   span: Span,
 ): Promise<void> {
+  const slots = await findFreeSeats(tx, id, resource, span);
+  const spanWithBuffers = addBuffers(resource, span);
+  const { _id, ...fields } = newClaim(id, resource._id, span, spanWithBuffers, slots);
+  await claims(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
+}
+
+/** @throws SlotTakenError if others than `id` have fully booked the resource for a part of the time */
+async function findFreeSeats(
+  source: Db | Tx<"booking">,
+  id: string,
+  resource: BookableResourceDoc,
+  span: Span,
+): Promise<number[]> {
   const spanWithBuffers = addBuffers(resource, span);
   const overlapFilter = {
     ...buildOverlapFilter(resource._id, spanWithBuffers.from, spanWithBuffers.to),
     _id: { $ne: id },
   };
-  const otherClaims = await claims(tx)
+  const otherClaims = await claims(source)
     .find(overlapFilter, { projection: { slots: 1 } })
     .toArray();
   const slots = chooseFreeSeats(
@@ -39,8 +52,7 @@ export async function reserveTime(
     otherClaims.flatMap((claim) => claim.slots),
   );
   if (!slots) throw new SlotTakenError();
-  const { _id, ...fields } = newClaim(id, resource._id, span, spanWithBuffers, slots);
-  await claims(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
+  return slots;
 }
 
 /**
@@ -95,6 +107,26 @@ const isConcurrentBookingConflict = (error: unknown): boolean =>
 
 const startTimeQueue = new KeyedQueue();
 
+const inQueue = <R>(
+  { _id }: BookableResourceDoc,
+  { from }: Span,
+  work: () => Promise<R>,
+): Promise<R> => startTimeQueue.run(`${_id}/${from.getTime()}`, work);
+
+async function retryOnTakenSeat<R>(
+  store: Store<"booking">,
+  work: (tx: Tx<"booking">) => Promise<R>,
+): Promise<R> {
+  for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+    try {
+      return await retryOnConflict(store, work);
+    } catch (error) {
+      if (!isConcurrentBookingConflict(error)) throw error;
+    }
+  }
+  throw new BookingContestedError();
+}
+
 /**
  * Runs a transaction that reserves time on a resource. Within a process, transactions for the same resource and start
  * time are queued. In all other races, a unique index rejects the slower transaction. It is then retried, and succeeds
@@ -103,20 +135,42 @@ const startTimeQueue = new KeyedQueue();
  */
 export const inReservationTransaction = <R>(
   store: Store<"booking">,
-  { _id }: BookableResourceDoc,
-  { from }: Span,
+  resource: BookableResourceDoc,
+  span: Span,
   work: (tx: Tx<"booking">) => Promise<R>,
-): Promise<R> =>
-  startTimeQueue.run(`${_id}/${from.getTime()}`, async () => {
-    for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-      try {
-        return await retryOnConflict(store, work);
-      } catch (error) {
-        if (!isConcurrentBookingConflict(error)) throw error;
-      }
-    }
-    throw new BookingContestedError();
+): Promise<R> => inQueue(resource, span, () => retryOnTakenSeat(store, work));
+
+/** The requests for a new booking that are waiting for their transaction. */
+const waitingRequests = new Set<{ key: string; arrivedAt: number; hasLost: boolean }>();
+
+/**
+ * Like `inReservationTransaction`, for a new booking of exactly this time. If the time is taken, the request is
+ * rejected before it joins the queue. If it is taken meanwhile, the first request that notices rejects all that have
+ * been waiting for the same time. So the losers of a popular time don't each wait for a transaction.
+ * @throws SlotTakenError
+ */
+export async function inNewBookingTransaction<R>(
+  store: Store<"booking">,
+  { id, resource, span }: { id: string; resource: BookableResourceDoc; span: Span },
+  work: (tx: Tx<"booking">) => Promise<R>,
+): Promise<R> {
+  await findFreeSeats(store.db, id, resource, span);
+  const key = `${resource._id}/${span.from.getTime()}/${span.to.getTime()}`;
+  const request = { key, arrivedAt: performance.now(), hasLost: false };
+  waitingRequests.add(request);
+  return inQueue(resource, span, async () => {
+    waitingRequests.delete(request);
+    if (request.hasLost) throw new SlotTakenError();
+    const startedAt = performance.now();
+    return retryOnTakenSeat(store, work).catch((error: unknown) => {
+      // A request that has arrived later may follow a cancellation which this transaction has not seen.
+      if (error instanceof SlotTakenError)
+        for (const other of waitingRequests)
+          other.hasLost ||= other.key === key && other.arrivedAt < startedAt;
+      throw error;
+    });
   });
+}
 
 /**
  * Runs a transaction, which the store retries on write conflicts until its deadline.

@@ -1,5 +1,5 @@
 /** Tests the booking service: booking, paying, check-in, finishing early, lists and usage figures. */
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import { DAY_MS, HOUR_MS, newId } from "#backbone/basics";
 import schema from "../../../services/booking/booking.service.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
@@ -61,6 +61,65 @@ it("confirms the first booking of a slot, and rejects the second with SLOT_TAKEN
   expect(await booking.published("booking.created", hour)).toMatchObject([
     { bookingId, status: "confirmed" },
   ]);
+});
+
+describe("a popular slot", () => {
+  /** Sends the requests at once, and returns their outcomes and the number of transactions that they have run. */
+  async function race(requests) {
+    const original = booking.broker.backbone.store;
+    let transactions = 0;
+    const spy = jest
+      .spyOn(booking.broker.backbone, "store")
+      .mockImplementation((...args) => {
+        const store = original(...args);
+        const inTransaction = (work, options) => {
+          if (args[2]?.action?.name === "booking.create") transactions++;
+          return store.inTransaction(work, options);
+        };
+        return { ...store, inTransaction };
+      });
+    const outcomes = await Promise.all(
+      requests.map((params) =>
+        booking.broker
+          .call("booking.create", params, {
+            meta: { actor: newResident(buildingId, unitId) },
+          })
+          .then(
+            ({ status }) => status,
+            ({ code }) => code,
+          ),
+      ),
+    ).finally(() => spy.mockRestore());
+    return { outcomes, transactions };
+  }
+  const countConfirmed = (outcomes) =>
+    outcomes.filter((outcome) => outcome === "confirmed").length;
+
+  it("is booked up to its capacity, and its losers run no transaction of their own", async () => {
+    const hour = await openRoom("Gym", 0, { capacity: 3 });
+    const { outcomes, transactions } = await race(Array(30).fill(hour));
+    expect(countConfirmed(outcomes)).toBe(3);
+    expect(new Set(outcomes)).toEqual(new Set(["confirmed", "SLOT_TAKEN"]));
+    expect(transactions).toBeLessThan(10);
+    expect(await race([hour])).toEqual({ outcomes: ["SLOT_TAKEN"], transactions: 0 });
+  });
+
+  it("is booked again after a cancellation", async () => {
+    const hour = await openRoom("Studio", 0);
+    const { id } = await asAnn("booking.create", hour);
+    expect(countConfirmed((await race([hour, hour])).outcomes)).toBe(0);
+    await asAnn("booking.cancel", { id });
+    expect(countConfirmed((await race([hour, hour])).outcomes)).toBe(1);
+  });
+
+  it("leaves a shorter time with the same start to its booker", async () => {
+    const hour = await openRoom("Court", 0, { capacity: 2 });
+    const end = new Date(Date.parse(hour.to) + HOUR_MS).toISOString();
+    await asAnn("booking.create", { ...hour, from: hour.to, to: end });
+    const long = { ...hour, to: end };
+    const { outcomes } = await race([long, long, long, hour]);
+    expect([countConfirmed(outcomes), outcomes.at(-1)]).toEqual([2, "confirmed"]);
+  });
 });
 
 it("confirms a booking when it is paid", async () => {

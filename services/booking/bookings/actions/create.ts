@@ -7,7 +7,7 @@ import { findActiveResource } from "../../repository.ts";
 import { resolveBooker } from "../booker.ts";
 import { makeBooking } from "../make.ts";
 import { checkSpan, parseSpan } from "../period.ts";
-import { inReservationTransaction } from "../reserve.ts";
+import { inNewBookingTransaction } from "../reserve.ts";
 
 export const create = implement("booking.create", async (context) => {
   const { params, actor, store, now } = context;
@@ -17,8 +17,8 @@ export const create = implement("booking.create", async (context) => {
   const { buildingId } = resource;
   const booker = await resolveBooker(context, buildingId, params.userId);
   const names = await loadBookingNames(context, [{ ...booker, buildingId }]);
-  const id = newId();
-  return inReservationTransaction(store, resource, span, async (tx) =>
-    viewBooking(await makeBooking(tx, { id, resource, booker, span }), names),
+  const request = { id: newId(), resource, booker, span };
+  return inNewBookingTransaction(store, request, async (tx) =>
+    viewBooking(await makeBooking(tx, request), names),
   );
 });
