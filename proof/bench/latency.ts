@@ -23,7 +23,7 @@ const MAX_RATIOS = [
 ] as const;
 
 export const latencyBench: Bench = {
-  id: "B2",
+  id: "latency",
   title: `The shop gets ${LOAD.perSecond} orders a second. We measure the time from the call that places an order until its shipment is committed`,
   headline: "Median time from an order to its shipment in a small shop",
   units: { p50: "ms", p99: "ms" },

@@ -27,7 +27,7 @@ const MIN_RATIOS = [
 ] as const;
 
 export const relayBench: Bench = {
-  id: "B1",
+  id: "relay",
   title: `The relay publishes ${ROW_COUNT.toLocaleString("en")} outbox rows while they are being inserted, and stores their receipts`,
   headline: "Events that the relay publishes",
   units: { rate: "events/s" },

@@ -32,7 +32,15 @@ import { Session, writePage } from "./lib/session.ts";
 import { nodes } from "./nodes.ts";
 import { orders, reading } from "./orders.ts";
 import { portal } from "./portal.ts";
-import { burst, commands, idle, memory, reads, ticket } from "./product/benches.ts";
+import {
+  burst,
+  commands,
+  idle,
+  memory,
+  overload,
+  reads,
+  ticket,
+} from "./product/benches.ts";
 import { resolveCode } from "./product/checkout.ts";
 import { relayBench } from "./relay.ts";
 import { shards } from "./shards.ts";
@@ -42,8 +50,8 @@ import { streams } from "./streams.ts";
 import { tracing } from "./tracing.ts";
 
 const LIBRARY_BENCHES: readonly Bench[] = [
-  { ...relayBench, id: "relay" },
-  { ...latencyBench, id: "latency" },
+  relayBench,
+  latencyBench,
   orders,
   reading,
   imports,
@@ -54,7 +62,15 @@ const LIBRARY_BENCHES: readonly Bench[] = [
  * `idle` is the first of them, because after a load the relay stays busy for a while with its records of the published
  * events.
  */
-const PRODUCT_BENCHES: readonly Bench[] = [idle, reads, ticket, commands, burst, memory];
+const PRODUCT_BENCHES: readonly Bench[] = [
+  idle,
+  reads,
+  ticket,
+  commands,
+  burst,
+  memory,
+  overload,
+];
 /**
  * The benchmarks that run only if they are named. Their results are used on other pages of the manual than the
  * performance page.
@@ -73,20 +89,6 @@ const OPTIONAL_BENCHES: readonly Bench[] = [
   statement,
 ];
 
-/** Maps the names that benchmarks had in earlier releases to their current ids, so that the old names still work. */
-const IDS_BY_OLD_NAME = {
-  B1: "relay",
-  B2: "latency",
-  B5: "tracing",
-  B6: "ticket",
-  B7: "backlog",
-  B8: "memory",
-  B10: "reads",
-  B17: "nodes",
-  B18: "gateways",
-  B19: "streams",
-};
-
 run(async () => {
   const argv = process.argv.slice(2);
   const allBenches = [
@@ -99,7 +101,6 @@ run(async () => {
   const args = parseArguments(
     argv,
     allBenches.map(({ id }) => id),
-    IDS_BY_OLD_NAME,
   );
   if (args.page) return writePage();
   const selectedBenches = allBenches.filter((bench) =>

@@ -11,7 +11,7 @@ export interface Reply {
   body: any;
 }
 
-const agent = new Agent({ keepAlive: true, maxSockets: 512 });
+const agent = new Agent({ keepAlive: true, maxSockets: 4_096 });
 
 /** Sends a JSON POST request with as little overhead as possible, so that the load generator is not the bottleneck. */
 export function post(url: string, token: string, payload: object): Promise<Reply> {

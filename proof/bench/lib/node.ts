@@ -5,11 +5,12 @@ import { registerCleanup } from "./cleanups.ts";
 
 /**
  * The settings of a measured node. Rate limits stay on, so that counting requests costs what it does in production, but
- * they are too high to be reached.
+ * they are too high to be reached. The request timeout is the default, instead of the tests' longer one.
  */
 export const MEASURED_SETTINGS = {
   RATE_LIMIT_PER_MINUTE: "10000000",
   RATE_LIMIT_AUTH_PER_MINUTE: "100000",
+  REQUEST_TIMEOUT_MS: "10000",
   LOG_LEVEL: "warn",
 };
 

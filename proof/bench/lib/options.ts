@@ -47,21 +47,17 @@ const QUICK_PRESET = {
 
 /**
  * Parses and validates the command-line arguments.
- * @param idsByOldName maps a benchmark's name in earlier releases, such as "B1", to its current id
  * @throws StartError if an argument is invalid, with a hint at the valid values
  */
 export function parseArguments(
   args: readonly string[],
   knownIds: readonly string[],
-  idsByOldName: Readonly<Record<string, string>> = {},
 ): Arguments {
   const { values, positionals } = parseOrThrow(args);
   const preset = values.quick ? QUICK_PRESET : values.save ? SAVE_PRESET : DEFAULT_PRESET;
   const settings = { ...preset, ...values } as typeof DEFAULT_PRESET;
   return {
-    ids: positionals.map((name) =>
-      findBenchId(idsByOldName[name.toUpperCase()] ?? name, knownIds),
-    ),
+    ids: positionals.map((name) => findBenchId(name, knownIds)),
     quick: values.quick === true,
     ...(values.against !== undefined && { against: values.against }),
     save: values.save === true,

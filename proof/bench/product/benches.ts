@@ -3,9 +3,9 @@
  * processor time and counts, which stay reliable on a busy machine.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { readRssMb } from "#harness/figures";
+import { percentile, readRssMb } from "#harness/figures";
 import { lazy } from "#shared/flow/lazy";
-import type { Bench, Figures } from "../lib/bench.ts";
+import type { Bench, Figures, Goal } from "../lib/bench.ts";
 import { getFigure } from "../lib/summary.ts";
 import { CURRENT_CODE } from "./checkout.ts";
 import type { ResourceUsage } from "./installation.ts";
@@ -143,6 +143,64 @@ export const burst: Bench = {
       return {
         rate: (BURST_TICKETS * 1_000) / tookMs,
         ...computeCostPerUnit(usage, BURST_TICKETS),
+      };
+    }),
+};
+
+const OVERLOAD_FACTOR = 3;
+const OVERLOAD_SECONDS = 20;
+
+const getOwnFigure =
+  (metric: string): Goal["value"] =>
+  (round) =>
+    getFigure(round, CURRENT_CODE.name, metric);
+
+export const overload: Bench = {
+  id: "overload",
+  title: `For ${OVERLOAD_SECONDS} seconds, residents offer ${OVERLOAD_FACTOR} times as many tickets as a burst has just completed. Nobody repeats a failed request. "accepted" counts until the last response, and "completed" until the last effect`,
+  units: {
+    accepted: "tickets/s",
+    completed: "tickets/s",
+    burst: "tickets/s",
+    p99: "ms",
+    failed: "requests",
+    "failed, but stored": "requests",
+  },
+  maxRounds: 3,
+  warmUp: false,
+  goals: [
+    {
+      name: "Accepted tickets, relative to the rate of the burst",
+      value: (round) => getOwnFigure("accepted")(round) / getOwnFigure("burst")(round),
+      atLeast: 0.8,
+    },
+    {
+      name: "Time of the slowest 1 % of responses, in ms",
+      value: getOwnFigure("p99"),
+      atMost: 3_000,
+    },
+    {
+      name: "Failed requests that were stored, in %",
+      value: (round) =>
+        (100 * getOwnFigure("failed, but stored")(round)) /
+        Math.max(1, getOwnFigure("failed")(round)),
+      atMost: 1,
+    },
+  ],
+  open: (options) =>
+    createTargetVariants(options, async (workload) => {
+      const burst = (BURST_TICKETS * 1_000) / (await workload.reportBurst(BURST_TICKETS));
+      const seconds = options.quick ? OVERLOAD_SECONDS / 4 : OVERLOAD_SECONDS;
+      const result = await workload.offer(OVERLOAD_FACTOR * burst, seconds);
+      const { durations, failed } = result;
+      const accepted = durations.length - failed;
+      return {
+        accepted: (accepted * 1_000) / result.tookMs,
+        completed: (accepted * 1_000) / result.lastEffectMs,
+        burst,
+        p99: percentile(durations, 0.99),
+        failed,
+        "failed, but stored": result.storedAlthoughFailed,
       };
     }),
 };

@@ -2,12 +2,13 @@
  * Generates the load of the product's benchmarks. It creates four buildings, each with a manager and a resident, and
  * acts as these users through the REST API.
  */
+import type { Collection } from "mongodb";
 import pLimit from "p-limit";
 import { JOBS } from "#backbone/operations";
 import { DELIVER_JOB_KIND } from "../../../services/notifications/delivery/deliver.ts";
 import { documentsName } from "../../../services/search/generation.ts";
 import { TokenRefresher } from "../lib/access-token.ts";
-import { post, runAtSteadyRate } from "../lib/load.ts";
+import { post, type Reply, runAtSteadyRate } from "../lib/load.ts";
 import type { Installation } from "./installation.ts";
 
 const BUILDING_COUNT = 4;
@@ -30,6 +31,18 @@ const DESCRIPTION =
 interface Resident {
   readonly login: TokenRefresher;
   readonly unitId: string;
+}
+
+export interface OfferResult {
+  /** The milliseconds until the last response. */
+  readonly tookMs: number;
+  /** The duration of each request, in milliseconds. */
+  readonly durations: number[];
+  readonly failed: number;
+  /** The number of tickets that were stored although their request has failed. */
+  readonly storedAlthoughFailed: number;
+  /** The milliseconds until the tickets' background work has made its last commit. */
+  readonly lastEffectMs: number;
 }
 
 export class Workload {
@@ -93,6 +106,29 @@ export class Workload {
     return (await this.#waitForLastEffect()) - startedAt;
   }
 
+  /** Offers tickets at a steady rate that may be too high, and counts the requests that fail. None is repeated. */
+  async offer(perSecond: number, seconds: number): Promise<OfferResult> {
+    const startedAt = Date.now();
+    const durations: number[] = [];
+    const failedTitles: string[] = [];
+    await runAtSteadyRate(perSecond, seconds, async () => {
+      const sentAt = performance.now();
+      const { status, body, title } = await this.#postTicket();
+      durations.push(performance.now() - sentAt);
+      if (status === 503) failedTitles.push(title);
+      else if (status !== 201)
+        throw new Error(`POST /tickets: ${status} ${JSON.stringify(body)}`);
+    });
+    const tookMs = Date.now() - startedAt;
+    const lastEffectMs = (await this.#waitForLastEffect()) - startedAt;
+    const storedAlthoughFailed = await this.#getCollection(
+      "tickets",
+      "tickets",
+    ).countDocuments({ title: { $in: failedTitles } });
+    const failed = failedTitles.length;
+    return { tookMs, durations, failed, storedAlthoughFailed, lastEffectMs };
+  }
+
   /** Sends the requests that a resident's app makes when it is opened, all at the same time. */
   async openApp(): Promise<void> {
     const { rest } = this.installation;
@@ -109,15 +145,25 @@ export class Workload {
     return this.#residents[sequence % BUILDING_COUNT] as Resident;
   }
 
-  async #reportTicket(
+  #getCollection(service: string, name: string): Collection {
+    return this.installation.database(service).collection(name);
+  }
+
+  async #postTicket(
     { login: person, unitId } = this.#getResident(this.#ticketCount),
-  ): Promise<void> {
+  ): Promise<Reply & { title: string }> {
     const title = `Leaking tap ${++this.#ticketCount}`;
-    const { status, body } = await post(
+    const reply = await post(
       `${this.installation.rest.url}/api/v1/tickets`,
       await person.token(),
       { unitId, category: "plumbing", title, description: DESCRIPTION },
     );
+    return { ...reply, title };
+  }
+
+  /** @throws Error if the request fails, also if the gateway rejects it because of overload */
+  async #reportTicket(resident?: Resident): Promise<void> {
+    const { status, body } = await this.#postTicket(resident);
     if (status !== 201)
       throw new Error(`POST /tickets: ${status} ${JSON.stringify(body)}`);
     // An urgent ticket triggers alerts. That extra work would make the comparison with another commit unfair, so the
@@ -130,21 +176,20 @@ export class Workload {
    * results are counted, so that a pause of an overloaded machine isn't mistaken for the end.
    */
   #waitForLastEffect(): Promise<number> {
-    const getCollection = (service: string, name: string) =>
-      this.installation.database(service).collection(name);
     return this.installation.waitForLastCommit(async () => {
-      const [indexedCount, aiResultCount, dueMailJob] = await Promise.all([
-        getCollection("search", documentsName(1)).estimatedDocumentCount(),
-        getCollection("ai", "results").estimatedDocumentCount(),
-        getCollection("notifications", JOBS).findOne({
+      const [ticketCount, indexedCount, aiResultCount, dueMailJob] = await Promise.all([
+        this.#getCollection("tickets", "tickets").estimatedDocumentCount(),
+        this.#getCollection("search", documentsName(1)).estimatedDocumentCount(),
+        this.#getCollection("ai", "results").estimatedDocumentCount(),
+        this.#getCollection("notifications", JOBS).findOne({
           kind: DELIVER_JOB_KIND,
           dueAt: { $lte: new Date() },
         }),
       ]);
       // The `ai` service stores two results for each ticket, one from moderation and one from triage.
       return (
-        indexedCount >= this.#ticketCount + POST_COUNT &&
-        aiResultCount >= 2 * this.#ticketCount &&
+        indexedCount >= ticketCount + POST_COUNT &&
+        aiResultCount >= 2 * ticketCount &&
         !dueMailJob
       );
     });

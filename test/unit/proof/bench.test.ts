@@ -32,10 +32,8 @@ const OPTIONS = parseArguments(["--rounds", "3"], ["B1"]);
 const knownIds = ["B1", "B2"];
 
 describe("benchmark arguments", () => {
-  it("accepts a benchmark's old name as an alias, and a commit to compare against", () => {
-    const options = parseArguments(["b5", "--against", "HEAD~1"], ["tracing"], {
-      B5: "tracing",
-    });
+  it("accepts a commit to compare against", () => {
+    const options = parseArguments(["tracing", "--against", "HEAD~1"], ["tracing"]);
     expect(options).toMatchObject({ ids: ["tracing"], against: "HEAD~1" });
   });
 
