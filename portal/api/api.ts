@@ -3,8 +3,8 @@
 import { hasSecretParam } from "#shared/secret-params";
 import { createClient, type paths } from "../../clients/typescript/src/index.ts";
 import { getIdempotencyKey } from "./idempotency-keys.ts";
-import { pause } from "./pause.ts";
-import { ApiError, isTransientError } from "./problem.ts";
+import { ApiError } from "./problem.ts";
+import { withRetries } from "./retries.ts";
 import { afterPendingLogout, getAccessToken, REFRESH_COOKIE_HEADER } from "./session.ts";
 
 export type * from "../../clients/typescript/src/schema.ts";
@@ -73,8 +73,6 @@ interface HttpResult {
 type Request = (method: string, path: string, init: object) => Promise<HttpResult>;
 
 const request = createClient({ url: location.origin }).request as unknown as Request;
-/** The delays before the first and the second retry of a request. */
-const RETRY_DELAYS_MS = [500, 2_000];
 /**
  * Returns whether a failed request is safe to retry. POST requests to `/auth/` are not, because most of these routes
  * ignore the idempotency key and would run twice.
@@ -126,15 +124,7 @@ async function send(
       return sendOnce(token);
     throw error;
   };
-  for (const ms of isRepeatable(method, path) ? RETRY_DELAYS_MS : []) {
-    try {
-      return await sendOnce();
-    } catch (error) {
-      if (!isTransientError(error)) throw error;
-      await pause(ms);
-    }
-  }
-  return sendOnce();
+  return withRetries(sendOnce, isRepeatable(method, path));
 }
 
 const STALE_TOKEN_CODES = ["TOKEN_INVALID", "TOKEN_EXPIRED", "SESSION_ENDED"];

@@ -31,11 +31,13 @@ import {
   MAX_PDF_EARNINGS,
 } from "../../services/billing/payouts/model.ts";
 import { MAX_JOURNAL_LINES } from "../../services/billing/reports/journal.ts";
+import { MAX_SLOW_WRITES } from "../../services/gateway/access/overload.ts";
 import { MAX_DEPTH } from "../../services/gateway/requests/json-guard.ts";
 import { buildRoutes } from "../../services/gateway/routes.ts";
 import {
   FILE_REQUEST_TIMEOUT_MS,
   RECEIVE_TIMEOUT_MS,
+  readGatewaySettings,
 } from "../../services/gateway/settings.ts";
 import { MAX_UNVERIFIED_PHOTO_BYTES } from "../../services/marketplace/listings/photos.ts";
 import { MAX_SHEET_PAGES } from "../../services/residency/codes/codes.ts";
@@ -51,6 +53,7 @@ function formatSize(bytes: number): string {
   return bytes % 2 ** 10 === 0 ? `${bytes / 2 ** 10} KiB` : `${formatCount(bytes)} bytes`;
 }
 
+const TIMED_OUT = "503 `UNAVAILABLE`, or `COMMIT_UNKNOWN` for a write";
 const BODY_TOO_LARGE = "413 `BODY_TOO_LARGE`";
 const INVALID_INPUT = "422 `INVALID_INPUT`";
 const STATEMENT_TOO_LARGE = "413 `STATEMENT_TOO_LARGE`";
@@ -91,12 +94,17 @@ export function renderLimitsPage(contracts: readonly Contract[]): string {
     [
       "Time for processing a request",
       `${readEnv({}).REQUEST_TIMEOUT_MS / 1_000} s (\`REQUEST_TIMEOUT_MS\`)`,
-      "503 `UNAVAILABLE`",
+      TIMED_OUT,
     ],
     [
       "Time for processing a request that uploads a file",
       `${FILE_REQUEST_TIMEOUT_MS / 1_000} s`,
-      "503 `UNAVAILABLE`",
+      TIMED_OUT,
+    ],
+    [
+      "Slow writes to one service, such as tickets",
+      `${MAX_SLOW_WRITES} that have taken over ${readGatewaySettings(readEnv({})).slowWriteMs / 1_000} s (a twentieth of \`REQUEST_TIMEOUT_MS\`), not counting files`,
+      "New writes get 503 `OVERLOADED`.",
     ],
     ["Nesting of JSON", `${MAX_DEPTH} levels`, INVALID_INPUT],
     [

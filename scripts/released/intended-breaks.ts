@@ -59,6 +59,8 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   // Rooms and posts
   "Two more rules for bookings": [],
   "A post to units also reaches the `roles` of its audience": [],
+  // Overload
+  "Late and excess writes are rejected": [],
   // Files and commands
   "Imports ask instead of guessing": [],
 };

@@ -4,6 +4,7 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
+import { OverloadedError } from "#backbone/basics";
 import { checkAccess } from "#shared/access/access";
 import { markPrechecked } from "#shared/access/prechecked";
 import type { Actor } from "#shared/actor";
@@ -12,6 +13,7 @@ import type { FileInfo } from "#shared/domain/implement";
 import { compileParamsValidator } from "#shared/domain/validator";
 import { type Authenticators, authenticate } from "./access/auth.ts";
 import { enforceIpLimits, enforceRouteLimit } from "./access/limits.ts";
+import type { OverloadGuard } from "./access/overload.ts";
 import type { RateLimiter } from "./access/rate-limit.ts";
 import { addTokenFromCookie, moveTokenToCookie } from "./access/session-cookie.ts";
 import { MethodNotAllowedError } from "./errors.ts";
@@ -48,6 +50,7 @@ export type PathHandler = (req: ApiRequest, res: ServerResponse) => Promise<void
 export interface ApiOptions {
   settings: GatewaySettings;
   limiter: RateLimiter;
+  overload: OverloadGuard;
   securityLog: SecurityLog;
   streams: StreamHub;
   overview: OverviewHub;
@@ -55,7 +58,7 @@ export interface ApiOptions {
 
 export function createPathHandler(
   group: PathGroup,
-  { settings, limiter, securityLog, streams, overview }: ApiOptions,
+  { settings, limiter, overload, securityLog, streams, overview }: ApiOptions,
 ): PathHandler {
   const readers = new Map(
     [...group.byMethod.values()].map((route) => [
@@ -107,12 +110,7 @@ export function createPathHandler(
     }
     const params = reader.validate(addTokenFromCookie(req, route, rawParams));
     markPrechecked(params, route.action);
-    const options = {
-      meta,
-      ...(file && { stream: toStream(file) }),
-      ...(takesFile(route) && { timeout: FILE_REQUEST_TIMEOUT_MS }),
-    };
-    const result = await req.$ctx.call(route.action, params, options);
+    const result = await callAction(req, overload, route, params, meta, file);
     return respond(req, res, route, params, moveTokenToCookie(req, res, route, result));
   };
   return async (req, res) => {
@@ -142,6 +140,28 @@ export function createPathHandler(
 interface RouteReader {
   read: ReturnType<typeof createInputReader>;
   validate: ReturnType<typeof compileParamsValidator>;
+}
+
+/** @throws OverloadedError if the route's service can't keep up */
+function callAction(
+  { $ctx }: ApiRequest,
+  overload: OverloadGuard,
+  route: Route,
+  params: Record<string, unknown>,
+  meta: CallMeta,
+  file: { content: Buffer } | undefined,
+): Promise<unknown> {
+  const call = (callMeta: CallMeta): Promise<unknown> =>
+    $ctx.call(route.action, params, {
+      meta: callMeta,
+      ...(file && { stream: toStream(file) }),
+      ...(takesFile(route) && { timeout: FILE_REQUEST_TIMEOUT_MS }),
+    });
+  if (!overload.mustReject(route, params)) return overload.track(route, call(meta));
+  // Only the service knows whether a request with a key repeats one that has taken effect.
+  if (meta.idempotency || meta.idempotencyOfSecret)
+    return call({ ...meta, isReplayOnly: true });
+  throw new OverloadedError();
 }
 
 function respond(

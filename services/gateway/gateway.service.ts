@@ -18,6 +18,7 @@ import { loadFirm } from "#shared/firm";
 import { getServerUrl } from "#shared/settings/addresses";
 import { SESSION_CHANGED } from "../iam/contract.ts";
 import { ENTRIES_ADDED } from "../stream/contract.ts";
+import { OverloadGuard } from "./access/overload.ts";
 import { type CounterDoc, RateLimiter } from "./access/rate-limit.ts";
 import { createPathHandler, type PathHandler } from "./api.ts";
 import { drain, InFlightRequests } from "./drain.ts";
@@ -208,6 +209,7 @@ function buildAliases(
   service: GatewayService,
 ): Record<string, (req: ApiRequest, res: ServerResponse) => Promise<void>> {
   const { broker, gateway, limiter, securityLog, inFlight, streams, overview } = service;
+  const overload = new OverloadGuard(gateway.slowWriteMs);
   const handlers: [string, PathHandler][] = [
     ...buildPages({ broker, isStopping: () => inFlight.stopping }),
   ].map(([path, page]) => [path, createPageHandler(page, gateway) as PathHandler]);
@@ -220,6 +222,7 @@ function buildAliases(
       createPathHandler(group, {
         settings: gateway,
         limiter,
+        overload,
         securityLog,
         streams,
         overview,

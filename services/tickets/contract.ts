@@ -146,14 +146,14 @@ export const tickets = defineContract({
         isEmergency,
       },
       result: TicketSchema,
-      rest: creation("/tickets", "/tickets/{id}"),
+      rest: creation("/tickets", "/tickets/{id}", { dangerIn: ["title", "description"] }),
     }),
     checkDanger: action({
       summary: "Check whether a text sounds like a danger, without storing it",
       access: "user",
       params: { text: text(10_200) },
       result: Type.Object({ danger: nullable(AdviceSchema) }),
-      rest: { ...command("/danger-checks"), perMinute: 120 },
+      rest: { ...command("/danger-checks"), perMinute: 120, urgent: true },
     }),
     get: action({
       summary: "Show a ticket",
@@ -184,7 +184,11 @@ export const tickets = defineContract({
         isEmergency,
       },
       result: TicketSchema,
-      rest: { method: "PATCH", path: "/tickets/{id}" },
+      rest: {
+        method: "PATCH",
+        path: "/tickets/{id}",
+        dangerIn: ["title", "description"],
+      },
     }),
     assign: action({
       summary: "Assign a ticket to a member of staff",
@@ -264,7 +268,9 @@ export const tickets = defineContract({
         keepMerged: IgnoredFlag,
       },
       result: CommentSchema,
-      rest: creation("/tickets/{id}/comments", "/tickets/{id}/comments"),
+      rest: creation("/tickets/{id}/comments", "/tickets/{id}/comments", {
+        dangerIn: ["body"],
+      }),
     }),
     listComments: action({
       summary:
@@ -362,7 +368,7 @@ export const tickets = defineContract({
       access: "user",
       params: { id: Id, ...statusChangeParams, isEmergency, keepDangerOpen: IgnoredFlag },
       result: TicketSchema,
-      rest: command("/tickets/{id}/transitions"),
+      rest: { ...command("/tickets/{id}/transitions"), dangerIn: ["reason"] },
     }),
   },
 });

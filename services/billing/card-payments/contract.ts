@@ -142,6 +142,7 @@ const webhookAction = (provider: string, header: string) =>
       method: "POST",
       path: `/webhooks/${provider}`,
       headers: { signature: header },
+      urgent: true,
       textBody: { types: ["application/json"], field: "body", maxBytes: 256 * 1024 },
     },
   });

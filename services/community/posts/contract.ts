@@ -131,7 +131,10 @@ export const postActions = {
       ...scheduleParams,
     },
     result: PostSchema,
-    rest: creation("/posts", "/posts/{id}", { perMinute: 30 }),
+    rest: creation("/posts", "/posts/{id}", {
+      perMinute: 30,
+      dangerIn: ["title", "body"],
+    }),
   }),
   announce: action({
     summary:
@@ -156,7 +159,12 @@ export const postActions = {
           "The buildings that did not get a post, each with the reason. `id` is the building's id.",
       }),
     }),
-    rest: { method: "POST", path: "/announcements", perMinute: 30 },
+    rest: {
+      method: "POST",
+      path: "/announcements",
+      perMinute: 30,
+      dangerIn: ["title", "body"],
+    },
   }),
   listPosts: action({
     summary:

@@ -4,8 +4,8 @@
  * lost its class.
  */
 
-import type { FieldError } from "#backbone/basics";
-import { isInfrastructureFailure } from "#backbone/support";
+import { type FieldError, OverloadedError } from "#backbone/basics";
+import { isInfrastructureFailure, isOverloaded } from "#backbone/support";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 
 export interface Problem {
@@ -107,6 +107,7 @@ function toPublicError(error: unknown): PublicError {
       return buildUnavailableError(data?.retryAfter);
     return { status, code, detail: message, data: data ?? {} };
   }
+  if (isOverloaded(error)) return toPublicError(new OverloadedError());
   if (isUnavailable(error)) return buildUnavailableError();
   const { code, name } = (error ?? {}) as { code?: unknown; name?: unknown };
   // The following errors come from Moleculer and moleculer-web: invalid parameters of an internal action, a path that

@@ -2,8 +2,8 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { Errors } from "moleculer";
 import { CommitUnknownError } from "#backbone";
+import { getField } from "#backbone/basics";
 import type { FileInfo } from "#shared/domain/implement";
 import { normalizeEtag } from "../requests/request.ts";
 import { buildLocation, type Route } from "../routes.ts";
@@ -148,20 +148,22 @@ export async function sendStream(
   await pipeline(stream, res);
 }
 
+/** The names of Moleculer's errors for a call that has timed out, or whose node has died. */
+const NO_RESPONSE_ERRORS: readonly unknown[] = [
+  "RequestTimeoutError",
+  "RequestRejectedError",
+];
+
 /**
- * Returns true if the client must be told that its change may or may not have been saved. That is so if the call timed
- * out or its node died. A client that sent an `Idempotency-Key` need not be told, because it can safely repeat the
- * request.
+ * Returns true if the client must be told that its change may or may not have been saved. That is so if the action has
+ * not responded, or an action that it has called, whose error's name is then in `data.cause`.
  */
-const isOutcomeUnknown = (
-  { method, headers }: IncomingMessage,
-  error: unknown,
-): boolean =>
-  (error instanceof Errors.RequestTimeoutError ||
-    error instanceof Errors.RequestRejectedError) &&
+const isOutcomeUnknown = ({ method }: IncomingMessage, error: unknown): boolean =>
   method !== "GET" &&
   method !== "HEAD" &&
-  headers["idempotency-key"] === undefined;
+  NO_RESPONSE_ERRORS.includes(
+    getField(getField(error, "data"), "cause") ?? getField(error, "name"),
+  );
 
 /**
  * Sends an error as a problem response (RFC 9457). If the response has already begun, the connection is closed instead.

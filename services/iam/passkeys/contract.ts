@@ -88,7 +88,7 @@ export const passkeyActions = {
     access: "public",
     params: {},
     result: buildOptionsSchema("get"),
-    rest: { method: "POST", path: "/auth/passkey/options" },
+    rest: { method: "POST", path: "/auth/passkey/options", urgent: true },
   }),
   passkeyLogin: action({
     summary: "Log in with the device's signature",

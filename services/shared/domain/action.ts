@@ -6,7 +6,11 @@ import type { Readable } from "node:stream";
 import type { ActionSchema, Context, Service } from "moleculer";
 import { MongoError } from "mongodb";
 import type { EventMeta } from "#backbone";
-import { UnauthenticatedError, UnavailableError } from "#backbone/basics";
+import {
+  OverloadedError,
+  UnauthenticatedError,
+  UnavailableError,
+} from "#backbone/basics";
 import {
   asActionParams,
   createCall,
@@ -63,7 +67,10 @@ export function buildActionSchema(
       context.store,
       command,
       removeUndeclaredFields,
-      (store) => implementation.run({ ...context, store } as never),
+      (store) =>
+        ctx.meta.isReplayOnly
+          ? Promise.reject(new OverloadedError())
+          : implementation.run({ ...context, store } as never),
       ctx,
     );
     if (isRepeated) ctx.meta.idempotencyReplayed = true;

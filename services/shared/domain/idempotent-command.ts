@@ -18,6 +18,8 @@ export interface IdempotencyKeyMeta {
    * secret with the response. They don't know this separate field, so they ignore the key and store nothing.
    */
   idempotencyOfSecret?: { action: string; key: string };
+  /** Set by the gateway if the service is overloaded. The action then must not run, but may return a stored response. */
+  isReplayOnly?: true;
 }
 
 /** Only one slow hash runs at a time, because logins need the same threads. */

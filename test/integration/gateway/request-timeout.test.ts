@@ -28,6 +28,12 @@ const slow = defineContract({
       params: {},
       rest: { method: "POST", path: "/questions" },
     }),
+    forward: action({
+      summary: "Calls an action that times out",
+      access: "public",
+      params: {},
+      rest: { method: "POST", path: "/forwards" },
+    }),
     list: action({
       summary: "Takes a spreadsheet",
       access: "public",
@@ -53,6 +59,7 @@ const slowAction = (name, work) => ({
 });
 const actions = {
   ask: slowAction("ask", () => ({})),
+  forward: { name: "forward", run: ({ call }) => call("slow.ask", {}, { timeout: 1 }) },
   list: slowAction("list", ({ params }) => params),
   take: slowAction("take", async ({ params, upload }) => ({
     told: params.sha256,
@@ -68,21 +75,28 @@ const post = await setUp(async (defer) => {
     services: [domainOf(slow, { actions }), gateway],
     env: { REQUEST_TIMEOUT_MS },
   });
-  return (path, type, body) =>
+  return (path, type, body, headers = {}) =>
     fetch(`${getGatewayUrl(broker)}/api/v1${path}`, {
       method: "POST",
-      headers: { "content-type": type },
+      headers: { "content-type": type, ...headers },
       body,
     });
 });
 
 describe("requests that exceed REQUEST_TIMEOUT_MS", () => {
-  it("a JSON request fails with 503 COMMIT_UNKNOWN, because its change may have been saved", async () => {
-    allowServerErrors(503);
-    const response = await post("/questions", "application/json", "{}");
-    expect(response.status).toBe(503);
-    expect(await response.json()).toMatchObject({ code: "COMMIT_UNKNOWN" });
-  });
+  it.each([
+    ["/questions", {}],
+    ["/questions", { "idempotency-key": "key-1" }],
+    ["/forwards", {}],
+  ])(
+    "a JSON request to %s with %j fails with 503 COMMIT_UNKNOWN, because its change may have been saved",
+    async (path, headers) => {
+      allowServerErrors(503);
+      const response = await post(path, "application/json", "{}", headers);
+      expect(response.status).toBe(503);
+      expect(await response.json()).toMatchObject({ code: "COMMIT_UNKNOWN" });
+    },
+  );
 
   it.each(["application/octet-stream", "application/json"])(
     "a file upload sent as %s does not time out, and arrives complete with its SHA-256",

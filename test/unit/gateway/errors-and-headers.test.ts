@@ -1,5 +1,6 @@
 /** Tests the gateway's error responses and its parsing of request headers. */
 import { describe, expect, it } from "@jest/globals";
+import { Errors } from "moleculer";
 import { MongoNetworkError } from "mongodb";
 import { InvalidInputError, NotFoundError, RateLimitedError } from "#backbone/basics";
 import { KeyInUseError } from "../../../mixins/idempotency/errors.ts";
@@ -26,6 +27,12 @@ describe("error responses", () => {
       { status: 500, code: "CONTRACT_VIOLATED", message: "secret", data: {} },
       500,
       "INTERNAL_ERROR",
+    ],
+    [
+      "a transaction that was too late",
+      new Errors.MoleculerRetryableError("Busy.", 503, "OVERLOADED"),
+      503,
+      "OVERLOADED",
     ],
     ["MongoDB away", new MongoNetworkError("connect 10.0.0.7"), 503, "UNAVAILABLE"],
     [

@@ -1,0 +1,115 @@
+/** Tests which writes the gateway rejects while a service is overloaded. */
+import { afterEach, beforeEach, expect, it, jest } from "@jest/globals";
+import { contracts } from "../../../services/contracts.ts";
+import {
+  MAX_SLOW_WRITES,
+  OverloadGuard,
+} from "../../../services/gateway/access/overload.ts";
+import { buildRoutes } from "../../../services/gateway/routes.ts";
+
+const SLOW_MS = 500;
+const routes = new Map(
+  buildRoutes(contracts).map((route) => [`${route.method} ${route.path}`, route]),
+);
+const SQUEAK = { title: "Door squeaks", description: "It squeaks since Monday." };
+const GAS = "There is a strong smell of gas in the kitchen.";
+
+beforeEach(() => void jest.useFakeTimers());
+afterEach(() => void jest.useRealTimers());
+
+function createGuard() {
+  const guard = new OverloadGuard(SLOW_MS);
+  return {
+    rejects: (name, params = SQUEAK) => guard.mustReject(routes.get(name), params),
+    /** Starts writes, and returns a function that ends them. */
+    start(route, count = MAX_SLOW_WRITES) {
+      const { promise, reject } = Promise.withResolvers();
+      const calls = Array.from({ length: count }, () =>
+        guard.track(routes.get(route) ?? route, promise),
+      );
+      return () => {
+        reject(new Error("Failed."));
+        return Promise.allSettled(calls);
+      };
+    },
+  };
+}
+
+/** Returns a guard for which every service is overloaded. */
+function createOverloadedGuard() {
+  const guard = createGuard();
+  for (const { service } of contracts)
+    guard.start({ ...routes.get("POST /tickets"), service });
+  jest.advanceTimersByTime(SLOW_MS + 1);
+  return guard;
+}
+
+it("rejects a service's writes while many of them are slow, and no other service's", async () => {
+  const { rejects, start } = createGuard();
+  const end = start("POST /tickets");
+  expect(rejects("POST /tickets")).toBe(false);
+  jest.advanceTimersByTime(SLOW_MS + 1);
+  expect([rejects("POST /tickets"), rejects("POST /bookings")]).toEqual([true, false]);
+  await end();
+  expect(rejects("POST /tickets")).toBe(false);
+});
+
+it("accepts many quick writes next to a few slow ones", () => {
+  const { rejects, start } = createGuard();
+  start("POST /tickets", MAX_SLOW_WRITES - 1);
+  jest.advanceTimersByTime(10 * SLOW_MS);
+  start("POST /tickets", 1_000);
+  expect(rejects("POST /tickets")).toBe(false);
+});
+
+it.each([
+  ["POST /tickets/{id}/attachments", "POST /tickets"],
+  ["GET /tickets/{id}", "POST /tickets"],
+  ["POST /buildings/{id}/import", "POST /buildings"],
+  ["POST /buildings/{id}/code-sheet", "POST /buildings"],
+  ["POST /auth/login", "PATCH /users/me"],
+])("slow requests to %s cause no rejection of %s", (slow, other) => {
+  const { rejects, start } = createGuard();
+  start(slow, 2 * MAX_SLOW_WRITES);
+  jest.advanceTimersByTime(10 * SLOW_MS);
+  expect(rejects(other)).toBe(false);
+});
+
+it.each([
+  ["POST /tickets", { description: GAS }],
+  ["POST /tickets", { title: "Es riecht nach Gas" }],
+  ["POST /tickets", { isEmergency: true }],
+  ["POST /tickets", { priority: "urgent" }],
+  ["PATCH /tickets/{id}", { description: GAS }],
+  ["POST /tickets/{id}/comments", { body: GAS }],
+  ["POST /tickets/{id}/transitions", { reason: GAS }],
+  ["POST /posts", { kind: "emergency" }],
+  ["POST /announcements", { kind: "emergency" }],
+])("%s gets through an overload with %j, but not without", (name, fields) => {
+  const { rejects } = createOverloadedGuard();
+  expect([rejects(name, { ...SQUEAK, ...fields }), rejects(name)]).toEqual([false, true]);
+});
+
+it("reads, logins, the check for a danger, webhooks and the operators' routes get through an overload", () => {
+  const { rejects } = createOverloadedGuard();
+  const names = [
+    "GET /tickets/{id}",
+    "POST /auth/login",
+    "POST /auth/refresh",
+    "POST /auth/passkey/options",
+    "POST /auth/passkey/login",
+    "POST /danger-checks",
+    "POST /webhooks/stripe",
+    "POST /ops/keys/rotate",
+    ...[...routes].filter(([, { service }]) => service === "ops").map(([name]) => name),
+  ];
+  expect(names.filter((name) => rejects(name))).toEqual([]);
+  expect(rejects("POST /auth/register")).toBe(true);
+});
+
+it("every field that a route names for dangers is one of its parameters", () => {
+  const unknownFields = [...routes.values()].flatMap(({ def }) =>
+    (def.rest.dangerIn ?? []).filter((field) => !(field in def.params.properties)),
+  );
+  expect(unknownFields).toEqual([]);
+});
