@@ -30,7 +30,7 @@ import { run, StartError, say, warn } from "../terminal/say.ts";
 import { createStopSignal } from "../terminal/stop-signal.ts";
 
 run(async () => {
-  const options = parseDevOptions(process.argv.slice(2));
+  const options = parseDevOptions(["--watch", ...process.argv.slice(2)]);
   const services = options.positionals.flatMap((names) => names.split(","));
   if (services.length === 0)
     throw new StartError("No service is named", "npm run service -- tickets");
@@ -68,7 +68,7 @@ run(async () => {
     specs: [{ id, services, env: nodeEnv, flags }],
     stopMs: env.DRAIN_NOTICE_MS + NODE_STOP_TIMEOUT_MS,
     onChange() {},
-    isVerbose: true,
+    isWatched: true,
   });
   const nodeUrls = [`http://${toClientHost(env.METRICS_HOST)}:${metricsPort}`];
   const waitForNode = (): Promise<true> =>

@@ -193,7 +193,7 @@ async function supervise(
     specs,
     stopMs,
     onChange: () => updateRunFile(),
-    isVerbose: options.watch,
+    isWatched: options.watch,
   });
   updateRunFile = () =>
     tryWriteRunFile(dataDir, {

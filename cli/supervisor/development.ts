@@ -8,7 +8,7 @@ import type { Env } from "#shared/settings/env";
 import { commandLine } from "../installation/command-line.ts";
 import { ROOT } from "../installation/folders.ts";
 import { claimPorts } from "../system/ports.ts";
-import { say, warn } from "../terminal/say.ts";
+import { StartError, say, warn } from "../terminal/say.ts";
 import type { WaitOptions } from "./readiness.ts";
 
 const INSPECTOR_PORT = 9229;
@@ -24,16 +24,21 @@ export interface DevOptions {
   positionals: string[];
 }
 
+/** @throws StartError for an unknown option */
 export function parseDevOptions(args: string[]): DevOptions {
-  // Unknown options are accepted, because earlier releases ignored them.
+  // Strict parsing has no options whose value is optional, such as `--inspect`.
   const { values, positionals } = parseArgs({
     args,
     strict: false,
     options: { without: { type: "string", multiple: true } },
   });
   const { watch, repl, inspect, without = [], ...unknownOptions } = values;
-  for (const name of Object.keys(unknownOptions))
-    warn(`--${name} is ignored; the options are --repl, --inspect and --without`);
+  const [unknownOption] = Object.keys(unknownOptions);
+  if (unknownOption)
+    throw new StartError(
+      `There is no option --${unknownOption}`,
+      "use --repl, --inspect or --without",
+    );
   return {
     watch: Boolean(watch),
     repl: Boolean(repl),
@@ -87,11 +92,12 @@ export function warnOfUnloadedServices(root = ROOT): void {
 }
 
 export const buildWaitOptions = ({
+  watch,
   inspectorPort,
   without,
 }: DevOptions): WaitOptions => ({
-  // A breakpoint may hold up the start for any time.
-  timeoutMs: inspectorPort === undefined ? undefined : Number.POSITIVE_INFINITY,
+  // A breakpoint, or a mistake that the next save corrects, may hold up the start for any time.
+  timeoutMs: watch || inspectorPort ? Number.POSITIVE_INFINITY : undefined,
   missingRemedy:
     without.length > 0 ? `run ${commandLine("service", without.join(" "))}` : undefined,
 });

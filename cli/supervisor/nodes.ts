@@ -30,11 +30,17 @@ export interface NodesOptions {
   stopMs: number;
   /** Called when a node's process has started or exited. */
   onChange: () => void;
-  /** Whether to print the nodes' whole output, and not only their warnings and errors. */
-  isVerbose?: boolean;
+  /**
+   * Whether the nodes restart when a developer saves a file. Their whole output is then printed, and not only their
+   * warnings and errors. A node that fails to start waits for the next save.
+   */
+  isWatched?: boolean;
 }
 
 const GATEWAY = "gateway";
+
+/** Matches the first line of a report that a node can't load or start its services. The node exits after it. */
+const START_FAILURE = /^\S*\[Runner\]|^\S+ ERROR \S*BROKER: Failed to load service/;
 
 /**
  * How long a node may take to shut down, in addition to DRAIN_NOTICE_MS, before it is killed. Killing it loses no data.
@@ -159,6 +165,8 @@ export const stopLeftoverNodes = (logDir: string, stopMs: number): Promise<void>
 export class Nodes {
   readonly #options: NodesOptions;
   #nodes: ReadonlyMap<string, SupervisedProcess>;
+  /** For each report of a failed start since the last save, the watched node that has printed it. */
+  #failedIds: string[] = [];
   readonly #setupFailure = Promise.withResolvers<string>();
 
   constructor(options: NodesOptions) {
@@ -207,6 +215,7 @@ export class Nodes {
    */
   async restart(plan: readonly string[][]): Promise<void> {
     await this.stop();
+    this.#failedIds = [];
     this.#nodes = new Map(
       this.#options.specs.map((spec, index) => [
         spec.id,
@@ -261,6 +270,18 @@ export class Nodes {
     return child;
   }
 
+  /** Keeps a node that has failed to start from being restarted, because the same code would fail again. */
+  #waitForSave(id: string): void {
+    this.#failedIds.push(id);
+    const isFirst = this.#failedIds.length === 1;
+    void this.#nodes
+      .get(id)
+      ?.stop(this.#options.stopMs)
+      .then(
+        () => isFirst && warn(`${id} can't start; it starts again when you save a file`),
+      );
+  }
+
   /** Writes all of a node's output to its log file, and also prints it, or only its warnings and errors. */
   #captureOutput(id: string, child: ChildProcess): void {
     for (const stream of [child.stdout, child.stderr]) {
@@ -269,12 +290,17 @@ export class Nodes {
         const lines = (partialLine + chunk).split("\n");
         partialLine = lines.pop() ?? "";
         appendLog(this.getLogPath(id), lines.map((line) => `${line}\n`).join(""));
-        for (const line of this.#options.isVerbose ? lines : lines.filter(isWarning)) {
-          console.log(`[${id}] ${line}`);
-          const setupError = line.includes("[Runner]") && line.split("SetupError: ")[1];
-          if (setupError) this.#setupFailure.resolve(setupError);
-        }
+        for (const line of this.#options.isWatched ? lines : lines.filter(isWarning))
+          this.#print(id, line);
       });
     }
+  }
+
+  #print(id: string, line: string): void {
+    if (this.#options.isWatched && START_FAILURE.test(line)) this.#waitForSave(id);
+    // Broker and runner both report a faulty file, and do so on every node, so only the first report is printed.
+    if (this.#failedIds.lastIndexOf(id) <= 0) console.log(`[${id}] ${line}`);
+    const setupError = line.includes("[Runner]") && line.split("SetupError: ")[1];
+    if (setupError) this.#setupFailure.resolve(setupError);
   }
 }

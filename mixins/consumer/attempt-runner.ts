@@ -18,7 +18,7 @@ import {
   getErrorCode,
   messageOfError,
 } from "../util/errors/failure.ts";
-import { describeError } from "../util/errors/report.ts";
+import { describeError, logStack } from "../util/errors/report.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
 import { groupBy } from "../util/values/records.ts";
 import type { ConsumerMeter } from "./consumer-meter.ts";
@@ -250,6 +250,7 @@ export class AttemptRunner {
     logger.warn(
       `${context.service}: ${eventType} ${eventId} failed at attempt ${attempt} (${describeError(error)}).`,
     );
+    if (attempt === 1) logStack(logger, error);
     return router.recordFailure(item, attempt, error, context.backbone.clock());
   }
 

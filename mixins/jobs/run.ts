@@ -13,7 +13,12 @@ import { activeSpan } from "../telemetry/span.ts";
 import { JobTimeoutError } from "../util/errors/errors.ts";
 import { getErrorCode, isTransient } from "../util/errors/failure.ts";
 import { rethrowFromApplication } from "../util/errors/origin.ts";
-import { describeError, RecordedError, toErrorReport } from "../util/errors/report.ts";
+import {
+  describeError,
+  logStack,
+  RecordedError,
+  toErrorReport,
+} from "../util/errors/report.ts";
 import { later } from "../util/time/clock.ts";
 import { withTimeout } from "../util/time/in-time.ts";
 import { Checkpoint } from "../util/values/checkpoint.ts";
@@ -290,6 +295,7 @@ export class JobRun<O extends string> {
     const job = this.#job;
     const now = this.#options.backbone.clock();
     const failures = (job.failures ?? 0) + 1;
+    if (failures === 1 && !isTransient(error)) logStack(this.#tools.logger, error);
     // An outage or a write conflict is not the job's fault, so its retry is `free`: it doesn't count as a failure. That
     // ends once such errors have lasted for more than a day.
     const retry: Retry | null =

@@ -1,4 +1,5 @@
 /** Extracts the details that are logged and stored about the error of a handler or a job. */
+import { getField } from "../values/get-field.ts";
 import { getErrorCode, messageOfError } from "./failure.ts";
 import { findSourceLocation } from "./source-location.ts";
 
@@ -33,7 +34,10 @@ export function toErrorReport(error: unknown): ErrorReport {
 
 let hasMessages = false;
 
-/** Makes `describeError` include the errors' messages, in the whole process. Use it only for development. */
+/**
+ * Makes `describeError` include the errors' messages, and turns `logStack` on, in the whole process. Use it only for
+ * development.
+ */
 export function includeErrorMessages(): void {
   hasMessages = true;
 }
@@ -46,4 +50,10 @@ export function describeError(error: unknown): string {
   const { code, place, message } = toErrorReport(error);
   const description = place ? `${code} at ${place}` : code;
   return hasMessages ? `${description}: ${message}` : description;
+}
+
+/** Logs an error's stack in development. Otherwise it logs nothing, because a stack begins with the error's message. */
+export function logStack(logger: { warn(line: string): void }, error: unknown): void {
+  const stack = getField(error, "stack");
+  if (hasMessages && typeof stack === "string") logger.warn(stack);
 }

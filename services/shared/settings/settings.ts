@@ -170,7 +170,7 @@ export const SETTINGS = {
   },
   LOG_ERROR_MESSAGES: {
     read: flag(false),
-    help: "Logs the messages of failed requests, handlers and jobs, which can hold personal data. `npm run dev` sets it. Not in production.",
+    help: "Logs the messages and stacks of failed requests, handlers and jobs, which can hold personal data. `npm run dev` sets it. Not in production.",
   },
   DATA_DIR: {
     read: text(".data"),

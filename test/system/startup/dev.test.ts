@@ -24,7 +24,7 @@ const dev = await setUp(async (defer) => {
   return dev;
 });
 
-it("the terminal shows each published and handled event, and the message of a failed handler", async () => {
+it("the terminal shows each published and handled event, and the stack of a failed handler once", async () => {
   const rest = new Rest(dev.run().url);
   await rest
     .as(await rest.admin())
@@ -32,6 +32,8 @@ it("the terminal shows each published and handled event, and the message of a fa
   await dev.said(/Relay: checkup\.started \S+, published/);
   await dev.said(/analytics: \S+ \S+, handled/);
   await dev.said(/failed at attempt 1 \(\w+ at \S+: \w/);
+  await dev.said("failed at attempt 3");
+  expect(dev.output().match(/WARN .*\n.* {4}at /g)).toHaveLength(1);
 });
 
 it("a change in the portal rebuilds it without restarting the node", async () => {

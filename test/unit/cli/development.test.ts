@@ -30,10 +30,10 @@ it.each([
   expect(parseDevOptions(args.split(" "))).toMatchObject(options);
 });
 
-it("an unknown option causes a warning, and does not stop the start", () => {
-  const lines = capturePrinted();
-  parseDevOptions(["--hot"]);
-  expect(lines).toEqual([expect.stringContaining("--hot is ignored")]);
+it("an unknown option is an error that names the known ones", () => {
+  expect(() => parseDevOptions(["--hot"])).toThrow(
+    "There is no option --hot; remedy: use --repl",
+  );
 });
 
 it("a service file that is not named after its folder causes a warning", () => {
