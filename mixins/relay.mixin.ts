@@ -6,6 +6,7 @@
 import type { Context, Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
 import { checkedAction } from "./contracts/schema/checked-action.ts";
+import { readConsumerStats } from "./health/consumer-stats.ts";
 import { readFlow } from "./health/flow.ts";
 import { ProgressMonitor } from "./health/monitor.ts";
 import { readDatabases } from "./installation/databases.ts";
@@ -62,6 +63,9 @@ export const relayMixin = (): Partial<ServiceSchema> =>
         },
       },
       flow: checkedAction(Type.Object({}), ({ self }) => readFlow(getBackbone(self))),
+      monitor: checkedAction(Type.Object({}), ({ self }) =>
+        readConsumerStats(getBackbone(self)),
+      ),
       installation: {
         visibility: "public",
         async handler(this: RelayService) {

@@ -1,4 +1,5 @@
 /** Adapts the commands that come with Moleculer's REPL to Residents. */
+import type { REPLEval, REPLServer } from "node:repl";
 import type { ServiceBroker } from "moleculer";
 import { getField } from "#backbone/basics";
 
@@ -34,4 +35,20 @@ export function findEventHint(broker: ServiceBroker, line: string): string | und
   return ["emit", "broadcast"].includes(command)
     ? `No consumer gets this: ${eventType} goes through the outbox and RabbitMQ. Use \`call\` with the action that publishes it.`
     : undefined;
+}
+
+/** Makes the command `metrics` say where the figures are, instead of "Metrics feature is disabled". */
+export function redirectMetrics(
+  server: REPLServer,
+  url = "/metrics on METRICS_PORT",
+): void {
+  const evaluate = server.eval.bind(server);
+  const evaluateOthers: REPLEval = (line, ...rest) => {
+    if (!/^\s*metrics(\s|$)/.test(line)) return evaluate(line, ...rest);
+    console.log(
+      `\`monitor\` shows the waiting events, dead letters and handling times of all nodes together.\nEach node serves its metrics for Prometheus, for example at ${url}`,
+    );
+    evaluate("", ...rest);
+  };
+  Object.assign(server, { eval: evaluateOthers });
 }

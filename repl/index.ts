@@ -6,6 +6,7 @@
 import {
   eventTypes,
   jobs,
+  monitor,
   outbox,
   pauseCommands,
   queues,
@@ -25,6 +26,7 @@ import { saga } from "./saga.ts";
 import { user } from "./user.ts";
 
 export const commands: ReplCommand[] = [
+  replCommand(monitor),
   replCommand(outbox),
   replCommand(relay),
   replCommand(queues),

@@ -5,13 +5,18 @@ import repl from "moleculer-repl";
 import { getField } from "#backbone/basics";
 import { complete } from "#backbone/repl";
 import { createImpersonation } from "./as.ts";
-import { findEventHint, withParameterNames } from "./built-in.ts";
+import { findEventHint, redirectMetrics, withParameterNames } from "./built-in.ts";
 import { createAsk } from "./command.ts";
 import { commands } from "./index.ts";
 
 type CompletionCallback = (error: Error | null, completion: [string[], string]) => void;
 
-export function openRepl(broker: ServiceBroker, delimiter: string): void {
+/** @param metricsUrl the address of a node's metrics, to which the command `metrics` points */
+export function openRepl(
+  broker: ServiceBroker,
+  delimiter: string,
+  metricsUrl?: string,
+): void {
   stopOnce(broker);
   hideUsageErrorStacks(broker);
   const { command: as, call } = createImpersonation(broker);
@@ -47,6 +52,7 @@ export function openRepl(broker: ServiceBroker, delimiter: string): void {
     );
   };
   Object.assign(server, { completer });
+  if (!broker.isMetricsEnabled()) redirectMetrics(server, metricsUrl);
   runLinesInSequence(server, (line) => {
     const hint = findEventHint(broker, line);
     if (hint) console.log(hint);

@@ -35,5 +35,9 @@ run(async () => {
   await broker.start();
   const isReadOnly = process.argv.includes("--read-only");
   if (isReadOnly) makeReadOnly(broker);
-  openRepl(broker, isReadOnly ? "residents (read only) $" : "residents $");
+  openRepl(
+    broker,
+    isReadOnly ? "residents (read only) $" : "residents $",
+    running?.metricsUrl,
+  );
 });

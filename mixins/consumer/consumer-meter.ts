@@ -67,7 +67,13 @@ export class ConsumerMeter {
     const consumer = this.#consumer;
     const durationMs = performance.now() - startedAt;
     metrics.observe("consumer.transaction.seconds", durationMs / 1000, { consumer });
-    activity.traffic.add(consumer, "handled", items.length);
+    // An event's handling time is its own handler's time, plus what the whole transaction has waited for, such as the
+    // commit. So a slow handler doesn't make the other event types of its batch look slow.
+    const sharedMs = items.reduce((ms, { timing }) => ms - timing.handlerMs, durationMs);
+    for (const { event, handler, timing } of items) {
+      const ownMs = handler && sharedMs + timing.handlerMs;
+      activity.traffic.add(consumer, "handled", 1, event.eventType, ownMs);
+    }
     activity.traffic.add(consumer, "handlingMs", items.length * durationMs);
     const now = clock().getTime();
     const ageInSeconds = ({ event }: WorkItem): number =>
@@ -111,7 +117,7 @@ export class ConsumerMeter {
   }
   onFailed(eventType: string): void {
     this.#failureCount++;
-    this.#backbone.activity.traffic.add(this.#consumer, "failed");
+    this.#backbone.activity.traffic.add(this.#consumer, "failed", 1, eventType);
     const labels = { consumer: this.#consumer, event_type: eventType };
     this.#backbone.metrics.increment("consumer.attempts.failed.total", labels);
   }

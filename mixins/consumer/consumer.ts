@@ -304,6 +304,7 @@ export class Consumer implements Worker {
       handler: this.#findHandler(event),
       state,
       receivedAt,
+      timing: { handlerMs: 0 },
     };
     this.#scheduler.add(item);
   }

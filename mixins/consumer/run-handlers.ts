@@ -64,6 +64,7 @@ export async function runHandlers(
       items.filter((item) => item.handler ?? findPersonToErase(item)),
     )) {
       const [firstItem] = group;
+      const startedAt = performance.now();
       timeout.restart(firstItem.handler);
       // Stops if the transaction was aborted. The previous handler may have returned normally after exceeding its time
       // limit.
@@ -80,6 +81,8 @@ export async function runHandlers(
         await erasePerson(tx, registry, personId);
       await run.end(undefined);
       attempt.batch?.endMember();
+      const handlerMs = (performance.now() - startedAt) / group.length;
+      for (const { timing } of group) if (timing) timing.handlerMs = handlerMs;
     }
   } finally {
     timeout.stop();

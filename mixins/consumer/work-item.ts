@@ -21,6 +21,8 @@ export interface WorkItem extends Candidate {
   readonly state: DeliveryState;
   /** When the message arrived at this node, by `performance.now()`. */
   readonly receivedAt: number;
+  /** How long the event's handler took in its latest run. It is an object, so that copies of the item share it. */
+  readonly timing: { handlerMs: number };
   /** The span of the current attempt, if tracing is enabled. */
   readonly span?: Span;
 }
@@ -29,6 +31,7 @@ export interface WorkItem extends Candidate {
 export type TransactionItem = Pick<WorkItem, "event" | "handler" | "span"> & {
   readonly state: Pick<DeliveryState, "episode">;
   readonly delivery?: Delivery;
+  readonly timing?: WorkItem["timing"];
 };
 
 export interface ConsumerContext {

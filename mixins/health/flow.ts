@@ -37,7 +37,7 @@ const NEEDED_WAITING_ROWS: typeof UNROUTABLE_ROWS = {
   $nor: [{ ...UNROUTABLE_ROWS, optional: true }],
 };
 
-const sumRates = (rates: readonly Rate[]): number =>
+export const sumRates = (rates: readonly Rate[]): number =>
   rates.reduce((total, { perMinute }) => total + perMinute, 0);
 const sortUnique = (names: readonly string[]): string[] =>
   [...new Set(names)].filter(Boolean).sort();

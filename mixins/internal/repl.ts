@@ -21,6 +21,7 @@ export { complete } from "../operations/repl/complete.ts";
 export { createDlqCommand } from "../operations/repl/dlq.ts";
 export { eventTypes, retire } from "../operations/repl/installation.ts";
 export { jobs } from "../operations/repl/jobs.ts";
+export { monitor } from "../operations/repl/monitor.ts";
 export { outbox } from "../operations/repl/outbox.ts";
 export { pauseCommands } from "../operations/repl/pauses.ts";
 export { queues } from "../operations/repl/queues.ts";

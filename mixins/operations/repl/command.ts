@@ -4,6 +4,7 @@
  */
 import { userInfo } from "node:os";
 import type { ServiceBroker } from "moleculer";
+import { getField } from "../../util/values/get-field.ts";
 
 export interface Arguments {
   /**
@@ -189,16 +190,19 @@ const firstWord = (text: string): string => text.split(" ", 1)[0] as string;
 
 interface ErrorFields {
   code?: unknown;
-  name?: string;
   message?: string;
   data?: { errors?: { path?: string; message?: string }[] };
 }
 
+/** Returns whether a call has failed because no running node has the action. */
+export const isActionMissing = (error: unknown): boolean =>
+  /^ServiceNot(Found|Available)Error$/.test(String(getField(error, "name")));
+
 /** Formats an error for the terminal: its message, followed by any invalid fields, but without a stack trace. */
 function formatError(error: unknown, { example }: Pick<CommandDef, "example">): string {
-  const { code, name, message = String(error), data } = (error ?? {}) as ErrorFields;
+  const { code, message = String(error), data } = (error ?? {}) as ErrorFields;
   if (error instanceof UsageError) return `Error: ${message}\nFor example: ${example}`;
-  if (name === "ServiceNotFoundError" || name === "ServiceNotAvailableError") {
+  if (isActionMissing(error)) {
     return `Error: no service in this cluster answers this (${message}). See \`nodes\` and \`services\`.`;
   }
   const fields = (data?.errors ?? [])

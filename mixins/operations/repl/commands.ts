@@ -4,6 +4,7 @@ import { createReplCommand, operatorId, type ReplCommand } from "./command.ts";
 import { createDlqCommand } from "./dlq.ts";
 import { eventTypes, retire } from "./installation.ts";
 import { jobs } from "./jobs.ts";
+import { monitor } from "./monitor.ts";
 import { outbox } from "./outbox.ts";
 import { pauseCommands } from "./pauses.ts";
 import { queues } from "./queues.ts";
@@ -20,12 +21,13 @@ export interface ReplOptions {
 }
 
 /**
- * Returns the operators' commands for moleculer-repl, such as `outbox`, `queues`, `dlq` and `jobs`. The REPL's broker
+ * Returns the operators' commands for moleculer-repl, such as `monitor`, `outbox`, `dlq` and `jobs`. The REPL's broker
  * doesn't need the `backbone()` middleware.
  * @example new ServiceBroker({ replOptions: { customCommands: replCommands() } })
  */
 export const replCommands = ({ meta, print }: ReplOptions = {}): ReplCommand[] =>
   [
+    monitor,
     outbox,
     relay,
     queues,

@@ -34,7 +34,10 @@ export const queues: CommandDef = {
         value: (queue) => (isPaused(queue) ? "paused" : describeQueue(queue)),
       },
     ]);
-    return { data: { items }, text };
+    const hint = items.some(({ name }) => name.endsWith(".dlq"))
+      ? "\nDead letters move from a .dlq queue into MongoDB. `monitor` counts the open ones."
+      : "";
+    return { data: { items }, text: text + hint };
   },
 };
 

@@ -9,6 +9,7 @@ import { pathToFileURL } from "node:url";
 import { expect, it } from "@jest/globals";
 import * as today from "#backbone";
 import { checkHealth } from "#backbone/operations";
+import { replCommands } from "#backbone/repl";
 import { extractLastRelease, hasLastRelease } from "#harness/releases";
 import { waitFor } from "#harness/waits";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
@@ -90,5 +91,53 @@ function loadLibrary() {
     );
     const alarms = problems.filter(({ code }) => code !== "jobs_waiting");
     expect(alarms).toMatchObject([{ code: "jobs_unclaimed", subject: "printing" }]);
+  },
+);
+
+(hasLastRelease() ? it : it.skip)(
+  "the command `monitor` shows what the nodes of the last release know, and says what is missing",
+  async () => {
+    const [ground, earlier] = [await libraryGround(defer), await loadLibrary()];
+    const cluster = { transporter: "Fake", namespace: ground.options.database("bus") };
+    const start = (library, names, relay) =>
+      ground.start(
+        names.map((name) => ({
+          name,
+          mixins: [library.consumerMixin()],
+          consumes: { "order.placed": () => {} },
+        })),
+        {},
+        { middlewares: [library.backbone({ ...ground.options, relay })], ...cluster },
+      );
+    const old = await start(earlier, ["shipping"], true);
+    const node = await start(today, ["mail"], false);
+    await node.getLocalService("mail").transaction(null, async (tx) => {
+      for (const n of [1, 2, 3]) tx.publish("order.placed", { n });
+    });
+    const waitForMonitor = async (service, pattern) => {
+      let text = "";
+      const command = replCommands({ print: (printed) => (text = printed) }).find(
+        ({ completable }) => completable.name === "monitor",
+      );
+      const isShown = async () => {
+        await Promise.all([old, node].map(({ backbone }) => backbone.reports.beat()));
+        await command.action(node, { service, options: {} });
+        return pattern.test(text);
+      };
+      await waitFor(isShown, { message: () => `${pattern} in:\n${text}` });
+      return text;
+    };
+    expect(
+      await waitForMonitor(
+        undefined,
+        /^mail +0 +0 +0 +- +3 +- +-\nshipping +0 +0 +0 +- +3 +- +-$/m,
+      ),
+    ).toContain("Missing: handling times, ages and event types");
+
+    await start(today, [], true);
+    await waitForMonitor("mail", /^order\.placed +0 +0 +- +3 +[\d.]+ m?s /m);
+    expect(
+      await waitForMonitor("shipping", /^\(unknown\) +0 +0 +- +3 +- +-$/m),
+    ).toContain(`Missing: the handling times and event types of ${old.nodeID}`);
   },
 );
