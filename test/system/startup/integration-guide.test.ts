@@ -34,6 +34,7 @@ const COMMANDS = [
   ["actions -f residency.membership", /residency\.membership .*OK/],
   ["event-types ticket.created", /ai .*notifications search/],
   ["services", /iam[\s\S]*tickets/],
+  ["monitor", /^notifications +\d+ +\d+ +1 +\d+ (s|min) /m],
   ["health", /dead letters/],
   ["npx jest test/services/search", /Tests: +\d+ passed/],
   ["curl http://127.0.0.1:3000/docs/events", /ticket\.created/],
