@@ -18,12 +18,10 @@ export interface DomainNames {
   singular: string;
 }
 
-export const getTestPath = ({ plural }: Pick<DomainNames, "plural">): string =>
+const getTestPath = ({ plural }: DomainNames): string =>
   `test/services/${plural}/${plural}.test.ts`;
 
-export const getRowsPath = ({ plural }: Pick<DomainNames, "plural">): string =>
-  `test/support/rows/${plural}.ts`;
-export const ALL_ROWS_PATH = "test/support/rows/all.ts";
+const getRowsPath = ({ plural }: DomainNames): string => `test/support/rows/${plural}.ts`;
 
 const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
@@ -60,6 +58,29 @@ const addToRows = (source: string, { plural, singular }: DomainNames): string =>
     )
     .replace(/\}\);\n$/, `  ...${singular}Rows,\n$&`);
 
+/** Returns the text of `erased-texts.test.ts`, in which a resident who later leaves also creates one of the new objects. */
+const addToErasedTexts = (source: string, { plural }: DomainNames): string =>
+  source
+    .replace("const KEPT = [\n", `$&  [/^${plural}\\./, /^${plural}\\.${plural}$$/],\n`)
+    .replace(
+      "  await useAccount();\n",
+      `$&  await asOlga("${plural}.create", { buildingId, title: TEXT });\n`,
+    );
+
+/** Returns the text of `errors.md` with the new domain's error. `npm run docs` would add it without its remedy. */
+const addToErrors = (page: string, domain: DomainNames): string =>
+  page +
+  replaceTemplateNames(
+    `
+## Things
+
+| Code | Status | When | What to do |
+|---|---|---|---|
+| ILLEGAL_THING_STEP | 409 | The thing's status does not permit this step. | Choose one of \`legal\`. |
+`,
+    domain,
+  );
+
 /** Returns the text of a deployment file in which the container that runs the service `iam` also runs the new domain. */
 export const addToContainer = (source: string, { plural }: DomainNames): string =>
   source.replace(/("iam,[a-z,]+)"/, `$1,${plural}"`);
@@ -81,12 +102,21 @@ export const DEPLOYMENT_EDITS = {
   "deploy/kubernetes/production/scaling.yaml": addScalingTrigger,
 };
 
+/** All files in which a new domain is registered. */
+const EDITS = {
+  "services/contracts.ts": addToContracts,
+  "test/support/rows/all.ts": addToRows,
+  "test/e2e/platform/erased-texts.test.ts": addToErasedTexts,
+  "docs/developers/errors.md": addToErrors,
+  ...DEPLOYMENT_EDITS,
+};
+
 /**
- * Copies the template to `services/<plural>`, and registers the new domain in the list of contracts, the
- * authorization matrix and the deployment files.
+ * Copies the template to `services/<plural>`, and registers the new domain.
+ * @returns the paths that were created or changed
  * @throws StartError if the name is invalid or already taken
  */
-export function addDomain(root: string, domain: DomainNames): void {
+export function addDomain(root: string, domain: DomainNames): string[] {
   const { plural, singular } = domain;
   for (const name of [plural, singular])
     if (!/^[a-z]{3,30}$/.test(name))
@@ -101,7 +131,8 @@ export function addDomain(root: string, domain: DomainNames): void {
     );
   const folder = join(root, "services", plural);
   const test = getTestPath(domain);
-  for (const path of [`services/${plural}`, test, getRowsPath(domain)])
+  const newPaths = [`services/${plural}`, test, getRowsPath(domain)];
+  for (const path of newPaths)
     if (existsSync(join(root, path)))
       throw new StartError(`${path} already exists`, "choose another name");
   cpSync(join(root, "scripts/new-domain/template"), folder, { recursive: true });
@@ -119,13 +150,10 @@ export function addDomain(root: string, domain: DomainNames): void {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     renameSync(join(folder, name), join(root, path));
   }
-  editFile(join(root, "services/contracts.ts"), (text) => addToContracts(text, domain));
-  for (const [file, edit] of Object.entries({
-    ...DEPLOYMENT_EDITS,
-    [ALL_ROWS_PATH]: addToRows,
-  }))
-    if (existsSync(join(root, file)))
-      editFile(join(root, file), (text) => edit(text, domain));
+  const edits = Object.entries(EDITS).filter(([file]) => existsSync(join(root, file)));
+  for (const [file, edit] of edits)
+    editFile(join(root, file), (text) => edit(text, domain));
+  return [...newPaths, ...edits.map(([file]) => file)];
 }
 
 function editFile(file: string, edit: (text: string) => string): void {

@@ -17,7 +17,7 @@ import { ROOT } from "../../cli/installation/folders.ts";
 import { applyDiffs } from "./recipes.ts";
 import type { Files } from "./surface.ts";
 
-const FOLDERS = ["mixins", "services", "portal", "cli", "scripts"];
+const FOLDERS = ["mixins", "services", "portal", "cli", "scripts", "docs", "test/e2e"];
 const FILES = ["package.json", "biome.json", "docker-compose.yml"];
 
 export function buildRecipeDomain(): Files {

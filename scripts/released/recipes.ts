@@ -1,6 +1,6 @@
 /** Applies the `diff` code blocks of a Markdown page to files, as a reader of the page would do by hand. */
-import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 
 /**
  * Applies all changes in the page's `diff` blocks, and returns the paths of the changed files. Each change begins with
@@ -23,6 +23,7 @@ const omitLinesWithSign = (sign: string, lines: string[]): string =>
   lines.flatMap((line) => (line.startsWith(sign) ? [] : `${line.slice(1)}\n`)).join("");
 
 function replaceLines(file: string, before: string, after: string): void {
+  mkdirSync(dirname(file), { recursive: true });
   if (before === "") return appendFileSync(file, after);
   const parts = readFileSync(file, "utf8").split(`\n${before}`);
   if (parts.length !== 2)

@@ -282,7 +282,7 @@ describe("the import checker", () => {
 });
 
 describe("import cycles between files, including type imports", () => {
-  const FOLDERS = ["services", "mixins"];
+  const FOLDERS = ["services", "mixins", "scripts/new-domain/template"];
   const identity = (file: string): string => file;
 
   it.each(FOLDERS)("%s/ has no import cycle", (folder) => {

@@ -2,6 +2,7 @@
  * Plays the life cycle of one ticket through the REST API, as the manual's example does. Each step throws if it fails.
  */
 import assert from "node:assert/strict";
+import { isBuiltIn } from "#shared/node/built-in-services";
 import type { Person, Rest } from "./product.ts";
 
 export interface TicketJourney {
@@ -144,7 +145,10 @@ export function createTicketJourney(rest: Rest, admin: Person): TicketJourney {
         correlationId: requestId,
       });
       assert.deepEqual(
-        history.consumers.map((consumer: { service: string }) => consumer.service).sort(),
+        history.consumers
+          .map((consumer: { service: string }) => consumer.service)
+          .filter(isBuiltIn)
+          .sort(),
         ["ai", "analytics", "integrations", "notifications", "search", "stream"],
       );
     },

@@ -1,12 +1,14 @@
-/** Tests what a node does with a plain Moleculer service, which has no contract. */
+/** Tests what a node does with a plain Moleculer service, and what a domain does without a node. */
 import { expect, it } from "@jest/globals";
 import { ServiceBroker } from "moleculer";
+import { outboxMixin } from "#backbone";
 import { testServers } from "#harness/servers";
 import { createRegistry } from "#shared/domain/registry";
 import { backboneMiddlewares } from "#shared/node/backbone";
 import { contracts } from "../../services/contracts.ts";
 import gateway from "../../services/gateway/gateway.service.ts";
 import { readEnv } from "../../services/settings.ts";
+import tickets from "../../services/tickets/tickets.service.ts";
 
 /** Creates a node with the gateway, without starting it. */
 function createNode() {
@@ -69,3 +71,20 @@ it("a service without a contract gets the check of filters too", () => {
   const greetings = broker.backbone.database("greeter").collection("greetings");
   expect(() => greetings.find({ unitId: undefined })).toThrow("has undefined for unitId");
 });
+
+it("a plain service gets the operators' actions only if its contract has events, and keeps its own actions", () => {
+  const { broker } = createNode();
+  const actions = { jobsState: () => "mine" };
+  const [declared, undeclared] = ["tickets", "greeter"].map(
+    (name) =>
+      broker.createService({ name, mixins: [outboxMixin()], actions }).schema.actions,
+  );
+  expect(declared).toHaveProperty("retained");
+  expect(undeclared).not.toHaveProperty("retained");
+  expect(declared.jobsState.handler()).toBe("mine");
+});
+
+it("a domain on a bare broker fails with an error that names setUpService", () =>
+  expect(() => new ServiceBroker({ logger: false }).createService(tickets)).toThrow(
+    /^The domain tickets needs .*Remedy: .*setUpService\(schema\)/,
+  ));

@@ -85,7 +85,10 @@ async function startDomain(tree: string, defer: Defer): Promise<Rest> {
   defer(() => world.dispose());
   return new Rest(
     getGatewayUrl(
-      await world.startBroker({ contracts: [...contracts, parcels], services }),
+      await world.startBroker({
+        contracts: [...contracts.filter(({ service }) => service !== "parcels"), parcels],
+        services,
+      }),
     ),
   );
 }

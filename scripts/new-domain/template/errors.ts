@@ -1,7 +1,6 @@
 import { conflict } from "#backbone/basics";
 import { legalText } from "#shared/states";
-import type { ThingStatus } from "./model.ts";
-import { thingStates } from "./states.ts";
+import { type ThingStatus, thingStates } from "./states.ts";
 
 export const IllegalThingStepError = conflict(
   "ILLEGAL_THING_STEP",

@@ -4,13 +4,10 @@
  */
 import { type Actor, isStaffOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
-import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
 import { ThingSchema } from "./contract.ts";
 import { IllegalThingStepError } from "./errors.ts";
-import { thingStates } from "./states.ts";
-
-export type ThingStatus = StateOf<typeof thingStates>;
+import { type ThingStatus, thingStates } from "./states.ts";
 
 export interface ThingDoc extends ResourceDoc {
   buildingId: string;

@@ -10,6 +10,7 @@ import {
   type Handlers,
   jobsMixin,
   outboxMixin,
+  SetupError,
 } from "#backbone";
 import { getField } from "#backbone/basics";
 import { asServiceSchema, createTools, Migrations, startStep } from "#backbone/support";
@@ -20,6 +21,7 @@ import type { AnyImplementation } from "./implement.ts";
 import { operatorActions } from "./operator-actions.ts";
 import type { CheckedContract, OptionalParts, Parts } from "./parts.ts";
 import { depsMixin } from "./tools.ts";
+import { TypeBoxValidator } from "./validator.ts";
 
 interface DomainService extends Service {
   migrations?: Migrations;
@@ -82,6 +84,14 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
     consumes: handlers,
     whilePaused: contract.whilePaused,
     actions: { ...schemas, ...operatorActions },
+    // This check can't wait for `created`, because Moleculer compiles the actions' parameters before that hook.
+    merged(this: Service) {
+      if (!(this.broker.validator instanceof TypeBoxValidator))
+        throw new SetupError(
+          `The domain ${service} needs a broker with the validator and the middlewares of moleculer.config.ts`,
+          "in a test, start it with setUpService(schema) from test/support/services/service.ts",
+        );
+    },
     async started(this: DomainService) {
       const { broker, logger } = this;
       const { backbone } = broker;

@@ -1,10 +1,17 @@
-/** Warns about the parts of a plain Moleculer service that have no effect in Residents. */
-import { type Middleware, type Service, type ServiceBroker, Utils } from "moleculer";
+/** Gives a plain Moleculer service the operators' actions, and warns about its parts that have no effect in Residents. */
+import {
+  type Middleware,
+  type Service,
+  type ServiceBroker,
+  type ServiceSchema,
+  Utils,
+} from "moleculer";
 import { getField } from "#backbone/basics";
+import { hasOutbox } from "#backbone/contracts";
 import { asMiddleware } from "#backbone/support";
+import { operatorActions } from "#shared/domain/operator-actions";
 
-const RECIPE =
-  "npm run new:domain creates a service with a contract (docs/contributors/recipes.md)";
+const RECIPE = "See docs/contributors/recipes.md";
 
 /** A listener for all events is not meant for those of the outbox in particular. */
 const CATCH_ALL = /^[*.]+$/;
@@ -26,6 +33,12 @@ export function plainServicesMiddleware(): Middleware {
     name: "PlainServices",
     emit: warnOfEmit,
     broadcast: warnOfEmit,
+    // The service `ops` calls these actions on every service whose contract publishes or consumes events.
+    serviceCreating({ broker }: Service, schema: ServiceSchema) {
+      const contract = broker.backbone?.registry.contract(schema.name);
+      if (contract && hasOutbox(contract))
+        schema.actions = { ...operatorActions, ...schema.actions };
+    },
     serviceCreated({ name, schema, broker, logger }: Service) {
       if (name === "$node") return;
       const { registry } = broker.backbone;
@@ -34,7 +47,7 @@ export function plainServicesMiddleware(): Middleware {
         .map(([action]) => `${name}.${action}`);
       if (routedActions.length > 0)
         logger.warn(
-          `The gateway ignores \`rest\` in ${routedActions.join(", ")}, because it would not know who may call; remedy: declare the action with its \`access\` and \`rest\` in a contract. ${RECIPE}.`,
+          `The gateway ignores \`rest\` in ${routedActions.join(", ")}, because it would not know who may call; remedy: declare the action with its \`access\` and \`rest\` in a domain, which npm run new:domain creates. ${RECIPE}.`,
         );
       const outboxEvents = Object.entries(schema.events ?? {})
         .map(
@@ -49,7 +62,7 @@ export function plainServicesMiddleware(): Middleware {
         );
       if (outboxEvents.length > 0)
         logger.warn(
-          `${name} will not receive ${outboxEvents.join(", ")} under \`events\`, which is only for Moleculer's emit and broadcast; remedy: list the event in a contract's \`consumes\`. ${RECIPE}.`,
+          `${name} will not receive ${outboxEvents.join(", ")} under \`events\`, which is only for Moleculer's emit and broadcast; remedy: add consumerMixin(), and move the handler to \`consumes\`. ${RECIPE}.`,
         );
     },
   });

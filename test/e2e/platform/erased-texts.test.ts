@@ -257,7 +257,11 @@ it("fills every text that a resident or a provider can send, or says why not", (
   const isCovered = (param) =>
     filled.includes(param) || SKIPPED.some(([pattern]) => pattern.test(param));
   expect(TEXT_PARAMS).toContain("marketplace.makeOffer lines.text");
-  expect(TEXT_PARAMS.filter((param) => !isCovered(param))).toEqual([]);
+  const remedy =
+    "is not tested: in this file, send it with the value TEXT as Olga, or add it to SKIPPED with the reason";
+  expect(
+    TEXT_PARAMS.filter((param) => !isCovered(param)).map((param) => `${param} ${remedy}`),
+  ).toEqual([]);
 });
 
 it("keeps a deleted person's texts only where the page on personal data says so", () => {
@@ -268,7 +272,11 @@ it("keeps a deleted person's texts only where the page on personal data says so"
   expect(before).toContain(
     "marketplace.declineQuote reason in notifications.notifications (quote_status_changed)",
   );
-  expect(after.filter((finding) => !isKept(finding))).toEqual([]);
+  const remedy =
+    "outlives its author: erase it in the handler of user.deleted, or mark it as `personal` in its event. If it must stay, add it to KEPT, and to `afterDeletion` in the contract";
+  expect(
+    after.filter((finding) => !isKept(finding)).map((finding) => `${finding} ${remedy}`),
+  ).toEqual([]);
 });
 
 it("other people's notifications stay readable, and keep the texts of people who have not left", () => {

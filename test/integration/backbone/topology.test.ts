@@ -102,10 +102,10 @@ describe("RabbitMQ topology", () => {
     for (const [name, options] of removedQueues) await channel.assertQueue(name, options);
     await channel.assertQueue("reports.q", { durable: true });
     // Another team's service, which follows the same naming rules.
-    for (const { name } of buildQueueSpecs("parcels"))
+    for (const { name } of buildQueueSpecs("couriers"))
       await channel.assertQueue(name, { durable: true });
     const bound = [
-      ["parcels.q", "ticket.created"],
+      ["couriers.q", "ticket.created"],
       ["search.q", "post.vanished"],
       ["search.q", "post.promised"],
       ["gone.q", "#"],
@@ -139,7 +139,7 @@ describe("RabbitMQ topology", () => {
       .filter(({ source }) => source === "app.events")
       .map(({ destination }) => destination);
     expect(boundQueues).toContain("reports.q");
-    expect(boundQueues).toContain("parcels.q");
+    expect(boundQueues).toContain("couriers.q");
     expect(boundQueues).not.toContain("gone.q");
     expect(new Set(boundQueues).size).toBeGreaterThan(8);
   });

@@ -1,11 +1,9 @@
-/**
- * Tests docs/contributors/recipes.md by following it in a copy of this repository. The generated domain must compile,
- * start and work.
- */
+/** Tests docs/contributors/recipes.md by following it in a copy of this repository, whose tests must then pass. */
 import { execFile } from "node:child_process";
 import {
   cpSync,
   existsSync,
+  globSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -15,48 +13,47 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
+import amqp from "amqplib";
 import { newId } from "#backbone/basics";
 import { createWorld } from "#harness/cluster";
 import { startNode } from "#harness/node-process";
 import { allServices } from "#harness/product";
 import { ROOT } from "#harness/root";
-import { testServers, useServers } from "#harness/servers";
+import { testServers } from "#harness/servers";
 import { waitFor } from "#harness/waits";
 import {
   addToContainer,
   addToContracts,
+  DEPLOYMENT_EDITS,
   replaceTemplateNames,
 } from "../../../scripts/new-domain/create-domain.ts";
 import { applyDiffs } from "../../../scripts/released/recipes.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const COPIED = [
-  "mixins",
-  "services",
-  "cli",
-  "scripts",
-  "deploy",
-  "portal",
-  "clients",
-  "repl",
-  "docs",
-  "proof",
-  "test/harness",
-  "test/released/events",
-  "test/support",
-];
-const FILES = [
-  "package.json",
-  "tsconfig.json",
-  "biome.json",
-  "jest.config.js",
-  "moleculer.config.ts",
-  "docker-compose.yml",
+/** What a fresh checkout does not have. */
+const NOT_COPIED =
+  /^(\.(git|data|env|scratch)|coverage|release|portal\/built)$|\b(dist|node_modules)$/;
+/** The tests that look at all domains or channels, apart from the unit tests that `listTestsOfAllDomains` finds by their imports. */
+const TESTS_OF_ALL_DOMAINS = [
+  "test/arch/*.test.ts",
+  "test/unit/notifications/planning.test.ts",
+  "test/e2e/gateway/field-validation.test.ts",
+  "test/e2e/platform/{authorization,erased-texts,erasure,ticket-journey,tracing}.test.ts",
 ];
 const names = { plural: "parcels", singular: "parcel" };
+const ADDED_SERVICES = ["inspections", "parcels"];
+
+const listTestsOfAllDomains = (): string[] => [
+  ...globSync(TESTS_OF_ALL_DOMAINS, { cwd: ROOT }),
+  ...globSync("test/unit/**/*.test.ts", { cwd: ROOT }).filter((file) =>
+    /(services\/contracts|missing-texts|current-surface|last-release-breaks)\.ts"/.test(
+      readFileSync(join(ROOT, file), "utf8"),
+    ),
+  ),
+];
 
 /** Returns the command's output, or throws it if the command fails. */
 async function sh(cwd: string, command: string, ...args: string[]): Promise<string> {
@@ -73,24 +70,34 @@ const node = (cwd: string, script: string, ...args: string[]) =>
 const { copy, said } = await setUp(async (defer) => {
   const copy = mkdtempSync(join(tmpdir(), "new-domain-"));
   defer(() => rmSync(copy, { recursive: true }));
-  for (const name of [...COPIED, ...FILES])
-    cpSync(join(ROOT, name), join(copy, name), { recursive: true });
+  cpSync(ROOT, copy, {
+    recursive: true,
+    filter: (path) => !NOT_COPIED.test(relative(ROOT, path)),
+  });
   symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"));
   const said = await node(copy, "scripts/new-domain/new-domain.ts", "parcels");
   const recipes = readFileSync(join(ROOT, "docs/contributors/recipes.md"), "utf8");
   const touched = applyDiffs(recipes, join(copy, "services"));
+  // The first recipe describes these edits in words.
+  for (const [name, edit] of Object.entries(DEPLOYMENT_EDITS)) {
+    const file = join(copy, name);
+    writeFileSync(file, edit(readFileSync(file, "utf8"), { plural: "inspections" }));
+  }
   await sh(copy, "node_modules/.bin/biome", "check", "--write", ...touched);
+  await sh(copy, "npm", "run", "messages");
+  await node(copy, "scripts/docs/generate-docs.ts");
+  await node(copy, "scripts/docs/generate-docs.ts", "--contracts");
   return { copy, said };
 });
 
-const { rest, admin } = await setUp(async (defer) => {
+const { rest, admin, world } = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
-  const env = { SERVICES: [...allServices, "parcels"].join(",") };
+  const env = { SERVICES: [...allServices, ...ADDED_SERVICES].join(",") };
   const { rest, ready, stop } = await startNode(world, env, { root: copy });
   defer(stop);
   await ready();
-  return { rest, admin: await rest.admin() };
+  return { rest, world, admin: await rest.admin() };
 });
 
 /** Waits for `count` events of an aggregate, and returns their types. */
@@ -104,6 +111,15 @@ const waitForEventTypes = (id: string, count: number) =>
       return types.length === count ? types.sort() : undefined;
     },
     { message: "the events of the parcel" },
+  );
+
+const waitForParcelNotice = (api) =>
+  waitFor(
+    async () =>
+      (await api.get("/notifications")).body.items.find(
+        ({ template }) => template === "parcel_registered",
+      ),
+    { message: "the notification" },
   );
 
 async function newParcel(name: string, fields = {}) {
@@ -140,17 +156,10 @@ describe("npm run new:domain", () => {
       sources.filter(([name, text]) => /thing/i.test(name + text)).map(([name]) => name),
     ).toEqual([]);
     expect(readFileSync(join(copy, "docker-compose.yml"), "utf8")).toMatch(
-      /SERVICES: "iam,[a-z,]*parcels"/,
+      /SERVICES: "iam,[a-z,]*parcels\b/,
     );
     expect(readdirSync(join(copy, "test/services/parcels"))).toEqual(["parcels.test.ts"]);
     expect(said).toContain("test/support/rows/parcels.ts");
-  });
-
-  it("the generated rows of the authorization matrix cover the domain's routes", async () => {
-    const script = `import { allRows } from "./test/support/rows/all.ts"; console.log(Object.keys(allRows({})).filter((name) => name.startsWith("parcels.")).join())`;
-    expect(await node(copy, "--input-type=module", "-e", script)).toBe(
-      "parcels.create,parcels.list,parcels.get,parcels.finish,parcels.rename\n",
-    );
   });
 
   it("a missing translation is a warning with an added domain, and an error without one", async () => {
@@ -158,17 +167,18 @@ describe("npm run new:domain", () => {
     const gap =
       'services/shared/locales/de.json lacks "title" in "notifications/parcel_registered"';
     expect(await check()).toContain(`! ${gap}, so it appears in English`);
-    const file = join(copy, "services/parcels/parcels.service.ts");
-    renameSync(file, `${file}~`);
+    const files = ADDED_SERVICES.map((name) =>
+      join(copy, `services/${name}/${name}.service.ts`),
+    );
+    for (const file of files) renameSync(file, `${file}~`);
     try {
       await expect(check()).rejects.toThrow(`✗ ${gap}; remedy`);
     } finally {
-      renameSync(`${file}~`, file);
+      for (const file of files) renameSync(`${file}~`, file);
     }
   });
 
   it("the generated domain passes the type check and lint, and appears in the generated docs", async () => {
-    await sh(copy, "npm", "run", "messages");
     const config = {
       extends: "./tsconfig.json",
       include: ["services/**/*.ts"],
@@ -186,7 +196,6 @@ describe("npm run new:domain", () => {
       ),
     ).toBe("");
     await sh(copy, "node_modules/.bin/biome", "check", "services");
-    await node(copy, "scripts/docs/generate-docs.ts");
     const page = readFileSync(join(copy, "docs/contributors/domains/parcels.md"), "utf8");
     expect(readFileSync(join(copy, "docs/operators/privacy.md"), "utf8")).toContain(
       "keep track of their parcels",
@@ -197,18 +206,6 @@ describe("npm run new:domain", () => {
     expect(readFileSync(join(copy, "docs/developers/api.md"), "utf8")).toContain(
       "`POST /parcels/{id}/finish`",
     );
-  });
-
-  it("the generated service's tests pass, including the test that docs/contributors/recipes.md adds", async () => {
-    // The copy finds the servers through the environment.
-    useServers(testServers());
-    const report = await node(
-      copy,
-      "node_modules/jest/bin/jest.js",
-      "--json",
-      "services/parcels",
-    );
-    expect(JSON.parse(report)).toMatchObject({ success: true, numPassedTests: 3 });
   });
 
   it("rejects an invalid name, an existing domain, and a name whose plural equals its singular", async () => {
@@ -264,6 +261,84 @@ describe("npm run new:domain", () => {
 });
 
 describe("the recipes in docs/contributors/recipes.md", () => {
+  it("the recipes' own tests, the architecture tests and the tests of all domains pass", async () => {
+    const ownTests = globSync("test/services/*/{inspections,parcels}.test.ts", {
+      cwd: copy,
+    });
+    expect(ownTests).toHaveLength(3);
+    const { mongoUrl, amqpUrl, managementUrl } = testServers();
+    const env = {
+      ...process.env,
+      TEST_MONGO_URL: mongoUrl,
+      TEST_AMQP_URL: amqpUrl,
+      TEST_MANAGEMENT_URL: managementUrl,
+      // The authorization matrix calls only the new routes.
+      TEST_SERVICES: "parcels",
+    };
+    const files = [...ownTests, ...listTestsOfAllDomains()];
+    const skipOtherRoutes = "^(?!input validation of all routes [A-Z]+ /(?!parcels))";
+    const { stderr } = await promisify(execFile)(
+      process.execPath,
+      [
+        "node_modules/jest/bin/jest.js",
+        "-t",
+        skipOtherRoutes,
+        "--runTestsByPath",
+        ...files,
+      ],
+      { cwd: copy, env, maxBuffer: 2 ** 26 },
+    );
+    expect(stderr).toMatch(`Test Suites: ${files.length} passed`);
+  });
+
+  it("the plain service consumes a ticket's event, and the operators' tools reach it", async () => {
+    const { unitId, manager } = await rest.newBuilding(admin, "Box");
+    const report = { unitId, category: "other", title: "Tap", description: "It drips." };
+    const { body } = await rest.ok(201, rest.as(manager).post("/tickets", report));
+    const inspections = world.client
+      .db(`${world.env.DB_PREFIX}_inspections`)
+      .collection("inspections");
+    await waitFor(() => inspections.findOne({ ticketId: body.id }), {
+      message: "the inspection",
+    });
+    const retention = await rest.ok(200, rest.as(admin).get("/ops/retention"));
+    expect(retention.body.unavailable).toEqual([]);
+    expect(retention.body.items).toContainEqual(
+      expect.objectContaining({ service: "inspections" }),
+    );
+  });
+
+  it("an event of v1 in the queue reaches a handler that expects the renamed field", async () => {
+    const { buildingId, manager } = await rest.newBuilding(admin, "Elder");
+    const event = {
+      eventId: newId(),
+      version: "v1",
+      eventType: "parcel.created",
+      timestamp: new Date(),
+      payload: {
+        parcelId: newId(),
+        buildingId,
+        version: 1,
+        ownerId: manager.id,
+        title: "An old box",
+      },
+    };
+    const connection = await amqp.connect(world.env.AMQP_URL);
+    const channel = await connection.createConfirmChannel();
+    channel.publish("app.events", event.eventType, Buffer.from(JSON.stringify(event)));
+    await channel.waitForConfirms().finally(() => connection.close());
+    expect(await waitForParcelNotice(rest.as(manager))).toMatchObject({
+      body: "An old box",
+    });
+  });
+
+  it("a new error is returned with its code and status", async () => {
+    const { api, path } = await newParcel("Birch");
+    await rest.ok(200, api.post(`${path}/finish`));
+    const { body } = await rest.ok(409, api.post(`${path}/rename`, { title: "A crate" }));
+    expect(body.code).toBe("PARCEL_DONE");
+  });
+
   it("a new field is stored and returned", async () => {
     const { api, path } = await newParcel("Oak", { carrier: "DHL" });
     expect((await api.get(path)).body.carrier).toBe("DHL");
@@ -321,7 +396,6 @@ describe("the recipes in docs/contributors/recipes.md", () => {
   });
 
   it("the portal compiles with the new ticket field", async () => {
-    await sh(copy, "npm", "run", "messages");
     await sh(copy, "npm", "run", "client", "--", "--types");
     expect(await sh(copy, "node_modules/.bin/tsc", "-p", "portal")).toBe("");
   });
@@ -346,11 +420,7 @@ describe("the recipes in docs/contributors/recipes.md", () => {
 
   it("a new notification rule notifies the owner of a parcel in the example domain", async () => {
     const { api } = await newParcel("Pine");
-    const find = async () =>
-      (await api.get("/notifications")).body.items.find(
-        ({ template }) => template === "parcel_registered",
-      );
-    expect(await waitFor(find, { message: "the notification" })).toMatchObject({
+    expect(await waitForParcelNotice(api)).toMatchObject({
       title: "Your parcel is registered",
       body: "A box",
     });
@@ -383,8 +453,7 @@ describe("the recipes in docs/contributors/recipes.md", () => {
     });
   });
 
-  it("the new event and notification channel are added to the record of released contracts", async () => {
-    await node(copy, "scripts/docs/generate-docs.ts", "--contracts");
+  it("the new event and notification channel are added to the record of released contracts", () => {
     const released = (event: string) =>
       readFileSync(join(copy, `test/released/events/${event}.json`), "utf8");
     expect(released("parcel.renamed")).toContain('"title"');

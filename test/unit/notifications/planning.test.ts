@@ -1,6 +1,7 @@
 /** Tests who is notified about what, on which channels and when. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { CHANNELS } from "../../../services/notifications/channels/schemas.ts";
 import {
   createTombstone,
   type PersonDoc,
@@ -79,13 +80,8 @@ describe("planning notifications", () => {
       "emergency",
       now,
     );
-    expect(planned.map(({ channel }) => channel)).toEqual([
-      "in_app",
-      "email",
-      "sms",
-      "push",
-    ]);
-    expect(planned.map(({ dueAt }) => dueAt)).toEqual([now, now, now, now]);
+    expect(planned.map(({ channel }) => channel)).toEqual(CHANNELS);
+    expect(planned.map(({ dueAt }) => dueAt)).toEqual(CHANNELS.map(() => now));
     expect(
       listPlannedChannels("reset_password", { preferences: quietPreferences }),
     ).toEqual(["email"]);
@@ -105,10 +101,9 @@ describe("planning notifications", () => {
       email: { reason: "ADDRESS_DEAD", at: now },
       sms: { reason: "ADDRESS_DEAD", at: now },
     };
-    expect(listPlannedChannels("emergency", { person: { ...person, dead } })).toEqual([
-      "in_app",
-      "push",
-    ]);
+    expect(listPlannedChannels("emergency", { person: { ...person, dead } })).toEqual(
+      CHANNELS.filter((channel) => !(channel in dead)),
+    );
     expect(
       listPlannedChannels("emergency", { person: createTombstone(userId, 9) }),
     ).toEqual([]);

@@ -1,8 +1,14 @@
 /** Tests the notification templates in every language and channel. */
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
+import { ROOT } from "#harness/root";
 import { DANGERS } from "#shared/danger/kinds";
 import { LANGUAGE_CODES } from "#shared/languages";
+import {
+  allowsMissingTexts,
+  findMissingTexts,
+} from "../../../scripts/build/missing-texts.ts";
 import { CHANNELS } from "../../../services/notifications/channels/schemas.ts";
 import {
   PREVIEW_LOCALES,
@@ -113,11 +119,22 @@ describe("notification templates", () => {
   });
 
   it("every template's e-mail differs between the languages", () => {
-    for (const template of TEMPLATE_NAMES)
-      expect(
+    const allowedGaps = allowsMissingTexts(ROOT)
+      ? LANGUAGE_CODES.flatMap((code) =>
+          findMissingTexts(join(ROOT, "services/shared/locales"), code),
+        ).join()
+      : "";
+    const untranslated = TEMPLATE_NAMES.filter(
+      (template) =>
+        !allowedGaps.includes(`"notifications/${template}"`) &&
         new Set(LANGUAGE_CODES.map((locale) => renderText(template, "email", locale)))
-          .size,
-      ).toBe(LANGUAGE_CODES.length);
+          .size < LANGUAGE_CODES.length,
+    );
+    expect(
+      untranslated.map(
+        (template) => `translate notifications/${template} in services/shared/locales`,
+      ),
+    ).toEqual([]);
   });
 
   it.each([

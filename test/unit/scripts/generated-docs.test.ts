@@ -7,6 +7,7 @@ import { mainQueueName } from "#backbone/operations";
 import { ROOT } from "#harness/root";
 import { buildMetricOptions } from "#shared/metrics/app-metrics";
 import { renderMetricsPage } from "#shared/metrics/page";
+import { isBuiltIn } from "#shared/node/built-in-services";
 import { SettingsError } from "#shared/settings/env";
 import { stateDiagram, stateMachine } from "#shared/states";
 import { renderApiPage } from "../../../scripts/docs/api-page.ts";
@@ -33,18 +34,24 @@ function readSources(): [file: string, text: string][] {
 }
 
 describe("README.md", () => {
-  it("lists every service with its queue", () => {
+  it("lists every built-in service with its queue", () => {
     const rows = [
       ...read("README.md").matchAll(
         /^\| \[(\w+)\]\(docs\/contributors\/domains.*\| (.+) \|$/gm,
       ),
     ];
-    expect(Object.fromEntries(rows.map(([, name, queue]) => [name, queue]))).toEqual(
+    expect(
       Object.fromEntries(
-        contracts.map(({ service, consumes }) => [
-          service,
-          consumes.length > 0 ? `\`${mainQueueName(service)}\`` : "-",
-        ]),
+        rows.map(([, name, queue]) => [name, queue]).filter(([name]) => isBuiltIn(name)),
+      ),
+    ).toEqual(
+      Object.fromEntries(
+        contracts
+          .filter(({ service }) => isBuiltIn(service))
+          .map(({ service, consumes }) => [
+            service,
+            consumes.length > 0 ? `\`${mainQueueName(service)}\`` : "-",
+          ]),
       ),
     );
   });
