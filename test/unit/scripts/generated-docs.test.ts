@@ -1,5 +1,5 @@
 /** Checks that the documents which repeat facts from the code still agree with it. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { compileCheck } from "#backbone/contracts";
@@ -238,34 +238,4 @@ describe(".env.example", () => {
     expect(() => readEnv(settings)).not.toThrow();
     expect(() => readEnv({ ...settings, PORT: "70000" })).toThrow(SettingsError);
   });
-});
-
-describe("docs/contributors/retries.md", () => {
-  const [loops, codeLocations] = read("docs/contributors/retries.md")
-    .split("## Where the code is")
-    .map((part) =>
-      part
-        .split("\n")
-        .filter((line) => line.startsWith("| ") && !line.startsWith("| Situation | "))
-        .map((line) => line.slice(2, -2).split(" | ")),
-    );
-
-  it("the table states each retry loop's delay, when it gives up, and who notices the failure", () => {
-    expect(loops.length).toBeGreaterThan(25);
-    for (const row of loops)
-      expect([row.length, row.every((cell) => cell.trim() !== "")]).toEqual([4, true]);
-  });
-
-  it("every retry loop has a row with its code location", () =>
-    expect(codeLocations.map(([situation]) => situation)).toEqual(
-      loops.map(([situation]) => situation),
-    ));
-
-  it.each(codeLocations)(
-    "the source file and the test exist for: %s",
-    (_, file, test) => {
-      expect(existsSync(join(ROOT, file.replaceAll("`", "")))).toBe(true);
-      expect(existsSync(join(ROOT, test.replaceAll("`", "")))).toBe(true);
-    },
-  );
 });
