@@ -58,8 +58,8 @@ export const getNextPeriodStart = (interval: Interval, day: string): string =>
 
 /** Returns the days that two spans have in common, or undefined if there are none. ISO dates can be sorted as strings. */
 export function intersect(a: Span, b: Span): Span | undefined {
-  const [, from = a.from] = [a.from, b.from].toSorted();
-  const [to = a.to] = [a.to, b.to].toSorted();
+  const { from } = a.from > b.from ? a : b;
+  const { to } = a.to < b.to ? a : b;
   return from > to ? undefined : { from, to };
 }
 

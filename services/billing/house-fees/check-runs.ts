@@ -12,6 +12,7 @@ import {
 import { loadOrCreateSettings } from "../invoices/load-settings.ts";
 import { ACCOUNTS } from "../payers/repository.ts";
 import { findCorrections } from "./corrections.ts";
+import { feeChecks, findChangedScopes } from "./last-check.ts";
 import { renameAccounts } from "./rename-accounts.ts";
 import { RUNS, runs } from "./repository.ts";
 import { loadOccupancy } from "./units.ts";
@@ -59,9 +60,17 @@ export const checkRuns: JobKind<"billing", CheckJobData> = {
       buildingId,
     );
     const occupancy = await loadOccupancy(call, db, buildingId, house.timeZone);
-    const { corrections } = await findCorrections(db, { id: buildingId }, occupancy);
+    const { scopes, digests } = await findChangedScopes(db, buildingId, occupancy);
+    const { corrections } = await findCorrections(db, scopes, occupancy);
     return async (tx) => {
       await renameAccounts(tx, occupancy);
+      if (scopes.length === 0) return;
+      const wrongUnitIds = [...new Set(corrections.map(({ invoice }) => invoice.unitId))];
+      await feeChecks(tx).replaceOne(
+        { _id: buildingId },
+        { digests, wrongUnitIds },
+        { upsert: true },
+      );
       let hasNewCorrection = false;
       for (const [_id, runCorrections] of Map.groupBy(
         corrections,

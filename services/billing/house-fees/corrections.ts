@@ -16,7 +16,13 @@ import {
   type RunInvoices,
   toPayerKey,
 } from "./note-questions.ts";
-import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
+import {
+  type Charge,
+  type PlanDoc,
+  type Pricing,
+  parsePeriod,
+  pricePeriod,
+} from "./plan.ts";
 import {
   findGrantedDiscount,
   type GrantedDiscount,
@@ -31,7 +37,13 @@ import {
   type RunDoc,
   runs,
 } from "./repository.ts";
-import type { BillableUnit, CreditNote, FeeHistory, FeeInvoice } from "./unit-history.ts";
+import {
+  addPricingUnits,
+  type BillableUnit,
+  type CreditNote,
+  type FeeHistory,
+  type FeeInvoice,
+} from "./unit-history.ts";
 import type { Occupancy } from "./units.ts";
 
 /**
@@ -90,13 +102,11 @@ const findLastUnitChangeTime = ({ units, periodSpan }: Pricing): number =>
  */
 const wasCreatedWhileUnitRemoved = (
   { createdAt }: FeeInvoice,
-  { units }: Pricing,
+  undoneRemovals: NonNullable<BillableUnit["undoneRemovals"]>,
 ): boolean =>
-  units.some(({ undoneRemovals = [] }) =>
-    undoneRemovals.some(
-      ({ at, undoneAt }) =>
-        createdAt && new Date(at) <= createdAt && createdAt <= new Date(undoneAt),
-    ),
+  undoneRemovals.some(
+    ({ at, undoneAt }) =>
+      createdAt && new Date(at) <= createdAt && createdAt <= new Date(undoneAt),
   );
 
 /**
@@ -115,43 +125,64 @@ function listUsableFormerAmounts(
   );
 }
 
+/** A run whose invoices are checked: all of them, or those of the units in `unitIds`. */
+export interface RunScope extends Pick<Correction, "run" | "plan"> {
+  unitIds?: readonly string[] | undefined;
+}
+
+/** Loads the building's newest runs with their plans, oldest first. `runIds` limits the runs. */
+export async function loadNewestRuns(
+  source: DbOrTx,
+  buildingId: string,
+  runIds?: readonly string[],
+): Promise<RunScope[]> {
+  const allPlans = await plans(source).find({ buildingId }).toArray();
+  const newestRuns = await runs(source)
+    .find(
+      { buildingId, imported: { $ne: true }, ...(runIds && { _id: { $in: runIds } }) },
+      { sort: { _id: -1 }, limit: MAX_CHECKED_RUNS },
+    )
+    .toArray();
+  return newestRuns.toReversed().flatMap((run) => {
+    const plan = allPlans.find(({ _id }) => _id === run.planId);
+    return plan ? { run, plan } : [];
+  });
+}
+
 /**
- * Returns the corrections for a building's wrong fee invoices, oldest period first.
+ * Returns the corrections for the wrong fee invoices in the scopes.
  * A new amount in the fee plan leads to corrections only if `runId` selects one period's invoices. Otherwise a raise
  * would be charged for all past periods, because release 1.0.0 did not store from when an amount applies. So without
  * `runId`, a new payer takes over an invoice's days at the invoiced price.
  */
 export async function findCorrections(
   source: DbOrTx,
-  {
-    id: buildingId,
-    runId,
-    discounts,
-  }: { id: string; runId?: string; discounts?: string[] },
+  scopes: readonly RunScope[],
   { listUnits }: Occupancy,
+  { runId, discounts }: { runId?: string; discounts?: string[] } = {},
 ): Promise<CheckResult> {
-  const allPlans = await plans(source).find({ buildingId }).toArray();
-  const newestRuns = await runs(source)
-    .find(
-      { buildingId, imported: { $ne: true }, ...(runId && { _id: runId }) },
-      { sort: { _id: -1 }, limit: MAX_CHECKED_RUNS },
-    )
-    .toArray();
   const answers = new Map(parseDiscounts(discounts));
   const corrections: Correction[] = [];
   const unpriced: Refusal[] = [];
-  for (const run of newestRuns.toReversed()) {
-    const plan = allPlans.find(({ _id }) => _id === run.planId);
-    if (!plan) continue;
-    const activeInvoices = await loadActiveInvoices(invoices(source), run);
-    const replacedInvoices = await loadReplacedInvoices(invoices(source), run);
+  for (const { run, plan, unitIds } of scopes) {
+    const units = listUnits(plan.payer);
+    const loadedUnitIds =
+      unitIds &&
+      addPricingUnits(unitIds, units, parsePeriod(plan, run.period), run.createdAt);
+    const collection = invoices(source);
+    const activeInvoices = await loadActiveInvoices(collection, run, loadedUnitIds);
+    const replacedInvoices = await loadReplacedInvoices(collection, run, loadedUnitIds);
     const result = checkRunAndNotes(
       { run, plan, activeInvoices, replacedInvoices },
       answers,
-      listUnits(plan.payer),
+      units,
       !!runId,
     );
-    corrections.push(...result.corrections);
+    corrections.push(
+      ...result.corrections.filter(
+        ({ invoice }) => unitIds?.includes(invoice.unitId) ?? true,
+      ),
+    );
     unpriced.push(...result.unpriced);
   }
   return { corrections, unpriced };
@@ -245,6 +276,9 @@ function checkRun(
       : (formerPricings.find(matchesTotal) ?? runPricing);
   }
   const lastChangeTime = findLastUnitChangeTime(pricing);
+  const undoneRemovals = units.flatMap((unit) => unit.undoneRemovals ?? []);
+  const unitsById = new Map(pricing.units.map((unit) => [unit.unitId, unit]));
+  const activeByUnit = Map.groupBy(activeInvoices, ({ unitId }) => unitId);
   const rebates = new Rebates(pricing, activeInvoices, replacedInvoices);
   const result: CheckResult = { corrections: [], unpriced: [] };
   const changedInvoices: FeeInvoice[] = [];
@@ -283,7 +317,7 @@ function checkRun(
         (isRunRequested ||
           invoice.confirmedNotes ||
           issuedAt.getTime() <= lastChangeTime ||
-          wasCreatedWhileUnitRemoved(invoice, pricing));
+          wasCreatedWhileUnitRemoved(invoice, undoneRemovals));
       if (!isWrong && !mayBeRepriced) return undefined;
       const matchingPricing = findMatchingPricing(invoice);
       if (isWrong || isMispriced(matchingPricing, invoice))
@@ -296,11 +330,9 @@ function checkRun(
     });
   for (const invoice of isBeingOrWasCancelled(run) ? [] : replacedInvoices)
     tryAddCorrection(() => {
-      const unit = pricing.units.find(({ unitId }) => unitId === invoice.unitId);
-      if (
-        !unit ||
-        listNewlyOwedCharges(unit, pricing, invoice, activeInvoices).length === 0
-      )
+      const unit = unitsById.get(invoice.unitId);
+      const unitInvoices = activeByUnit.get(invoice.unitId) ?? [];
+      if (!unit || !listNewlyOwedCharges(unit, pricing, invoice, unitInvoices)[0])
         return undefined;
       changedInvoices.push(invoice);
       const matchingPricing = findMatchingPricing({
@@ -309,7 +341,7 @@ function checkRun(
         confirmedNotes: undefined,
       });
       const recharges = rebates.deduct(
-        listNewlyOwedCharges(unit, matchingPricing, invoice, activeInvoices),
+        listNewlyOwedCharges(unit, matchingPricing, invoice, unitInvoices),
       );
       const grant = { granted: invoice.granted };
       return recharges[0] && { invoice, unitName: unit.name, grant, recharges };

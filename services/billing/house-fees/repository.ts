@@ -83,6 +83,11 @@ const FEE_INVOICE_FIELDS = {
 };
 const OLDEST_FIRST = { projection: FEE_INVOICE_FIELDS, sort: { _id: 1 } };
 
+const buildRunFilter = ({ _id }: Pick<RunDoc, "_id">, unitIds?: readonly string[]) => ({
+  runId: _id,
+  ...(unitIds && { unitId: { $in: unitIds } }),
+});
+
 function toFeeInvoice(invoice: InvoiceDoc): FeeInvoice[] {
   const { unitId, period } = invoice;
   return unitId && period
@@ -125,15 +130,16 @@ const omitConfirmed = (
 
 /**
  * Loads the drafts and invoices of a fee run (one period's batch of invoices), together with their credit notes.
- * Discarded drafts and cancelled invoices are left out.
+ * Discarded drafts and cancelled invoices are left out. `unitIds` limits the units.
  */
 export async function loadActiveInvoices(
   invoices: QueryableCollection<InvoiceDoc>,
   run: Pick<RunDoc, "_id"> | null,
+  unitIds?: readonly string[],
 ): Promise<FeeInvoice[]> {
   if (!run) return [];
   const docs = await invoices
-    .find({ runId: run._id, status: { $ne: "void" } }, OLDEST_FIRST)
+    .find({ ...buildRunFilter(run, unitIds), status: { $ne: "void" } }, OLDEST_FIRST)
     .toArray();
   const $in = docs.flatMap(({ _id, credited }) => (credited > 0 ? _id : []));
   const notes =
@@ -151,14 +157,19 @@ export async function loadActiveInvoices(
 
 /**
  * Loads the invoices of a fee run (one period's batch of invoices) that were cancelled and replaced because they were
- * wrong.
+ * wrong. `unitIds` limits the units.
  */
 export async function loadReplacedInvoices(
   invoices: QueryableCollection<InvoiceDoc>,
   run: RunDoc | null,
+  unitIds?: readonly string[],
 ): Promise<ReplacedInvoice[]> {
   if (!run?.hasReplaced) return [];
-  const cancelledFilter = { runId: run._id, status: "void", number: { $ne: null } };
+  const cancelledFilter = {
+    ...buildRunFilter(run, unitIds),
+    status: "void",
+    number: { $ne: null },
+  };
   const docs = await invoices.find(cancelledFilter, OLDEST_FIRST).toArray();
   const $in = docs.map(({ _id }) => _id);
   const notes = await loadNotes(invoices, { "subject.id": { $in } });
@@ -173,7 +184,7 @@ export async function loadReplacedInvoices(
         : toFeeInvoice(invoice).map((feeInvoice) => ({
             ...feeInvoice,
             granted,
-            notes: notes
+            notes: (invoice.undecidedNoteIds ? notes : [])
               .filter(({ _id }) => invoice.undecidedNoteIds?.includes(_id))
               .map(toNote),
             // The last credit note is the one with which the correction has cancelled the invoice.

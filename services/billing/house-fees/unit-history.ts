@@ -131,6 +131,32 @@ export function splitIntoSegments(
 }
 
 /**
+ * Returns the units whose invoices `splitIntoSegments` needs to price the given units, or undefined if it needs all.
+ * Other units' invoices matter only for changes without a date. If such a change was entered during the period and
+ * after its run was created, it applies only if no invoice had been issued yet. If it adds or removes a unit, that
+ * unit's invoices decide.
+ */
+export function addPricingUnits(
+  unitIds: readonly string[],
+  units: readonly BillableUnit[],
+  span: Span,
+  runCreatedAt: Date,
+): string[] | undefined {
+  const createdAt = runCreatedAt.toISOString();
+  const dependsOnFirstInvoice = ({ from, at, enteredOn }: FeeChange<unknown>): boolean =>
+    from === null && enteredOn <= span.to && at > createdAt;
+  const neededIds = new Set(unitIds);
+  for (const { unitId, history } of units) {
+    const histories: FeeHistory<unknown>[] = Object.values(history ?? {});
+    if (histories.some(({ changes }) => changes.some(dependsOnFirstInvoice)))
+      return undefined;
+    if (history?.inUse.changes.some(({ from, enteredOn }) => from === null && enteredOn))
+      neededIds.add(unitId);
+  }
+  return [...neededIds];
+}
+
+/**
  * Returns the units, each with the days of the period on which it is in use (`inUse`). Units without such days are
  * included too.
  */

@@ -21,6 +21,7 @@ export interface Occupancy {
    * on `payer`.
    */
   listUnits(payer: PlanDoc["payer"]): BillableUnit[];
+  payerAccounts: readonly AccountKeys[];
 }
 
 const nameCollator = new Intl.Collator("en", { numeric: true });
@@ -140,5 +141,5 @@ export async function loadOccupancy(
     unitsByPayer.owner.push({ ...unit, ...owner });
     unitsByPayer.tenant.push({ ...unit, ...tenant });
   }
-  return { listUnits: (payer) => unitsByPayer[payer] };
+  return { listUnits: (payer) => unitsByPayer[payer], payerAccounts };
 }

@@ -31,6 +31,11 @@ export async function ensureInvoiceIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, status: 1, _id: -1 } },
       { key: { buildingId: 1, status: 1, dueAt: 1 } },
       { key: { runId: 1, status: 1, _id: 1 }, sparse: true },
+      { key: { runId: 1, unitId: 1 }, partialFilterExpression: { runId: { $gt: "" } } },
+      {
+        key: { runId: 1, credited: 1 },
+        partialFilterExpression: { credited: { $gt: 0 } },
+      },
       { key: { reference: 1 } },
       { key: { accountId: 1, status: 1 } },
       { key: { accountId: 1, source: 1 }, partialFilterExpression: REMINDER_FEE_FILTER },
