@@ -9,7 +9,6 @@ import { invoices } from "../invoices/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import type { AccountBook } from "../payers/book.ts";
 import { loadAccounts, loadInto } from "../payers/load.ts";
-import { ensureMigrated } from "../payers/migrate-invoices.ts";
 import { type AccountsTx, accounts } from "../payers/repository.ts";
 import {
   findMentions,
@@ -46,10 +45,9 @@ export async function loadMentions(
     foundInvoices.filter(({ reference }) => reference !== null),
     (invoice) => (invoice.buildingId === buildingId ? "ownInvoices" : "otherInvoices"),
   );
-  const currentInvoices = await ensureMigrated(tx, ownInvoices);
-  accountBook.invoices.load(currentInvoices);
+  accountBook.invoices.load(ownInvoices);
   const byReference = new Map<string, InvoiceDoc[]>();
-  for (const invoice of [...currentInvoices, ...otherInvoices])
+  for (const invoice of [...ownInvoices, ...otherInvoices])
     for (const key of [invoice.reference ?? "", invoice.number ?? ""])
       byReference.set(key, [...(byReference.get(key) ?? []), invoice]);
   const ibans = { $in: credits.flatMap(({ iban }) => iban ?? []) };
@@ -64,7 +62,7 @@ export async function loadMentions(
       account.buildingId === buildingId ? account._id : [],
     );
   await loadAccounts(tx, accountBook, [
-    ...currentInvoices.flatMap(({ accountId }) => accountId ?? []),
+    ...ownInvoices.flatMap(({ accountId }) => accountId ?? []),
     ...credits.flatMap(listOwnQuotedIds),
   ]);
   const neighbourAccounts = await loadNeighbourAccounts(tx, neighbourIds, ibans);

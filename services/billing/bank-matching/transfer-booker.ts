@@ -25,7 +25,6 @@ import {
   loadItems,
   toReplaceOperation,
 } from "../payers/load.ts";
-import { ensureMigrated } from "../payers/migrate-invoices.ts";
 import { restoreReceipts, reverseReceipts } from "../payers/receipts.ts";
 import {
   buildDecisionEntry,
@@ -450,11 +449,7 @@ export class TransferBooker {
    */
   async #loadTransferItems(transferId: string): Promise<ItemDoc[]> {
     const [tx, { accountBook }] = [this.#tx, this];
-    const { invoiceId, parts, status } = this.transfers.get(transferId);
-    if (status !== "matched") return [];
-    if (invoiceId && !parts) {
-      await ensureMigrated(tx, await invoices(tx).find({ _id: invoiceId }).toArray());
-    }
+    if (this.transfers.get(transferId).status !== "matched") return [];
     await loadItems(tx, accountBook, { transferId });
     const items = accountBook.items.all.filter(
       (item) => item.transferId === transferId && getNetAmount(item) > 0,

@@ -117,8 +117,8 @@ export interface InvoiceDoc extends ResourceDoc {
    */
   confirmedNotes?: { ids: string[]; amount: number; discount: number };
   /**
-   * The sum of the payments that are allocated to the invoice. It equals `paid`, unless a node of an earlier release
-   * has changed `paid`.
+   * The sum of the payments that are allocated to the invoice. It equals `paid`, and its absence marks an invoice for
+   * the migration `openAccounts`. An invoice in a service provider's name (`soldBy`) is an exception to both.
    */
   allocated?: number;
   /** The payer's balance just before this invoice was issued, in minor units. It is negative if the payer had credit. */

@@ -89,7 +89,7 @@ async function hasLostPayment(
   withdrawnDebits: readonly PostingDoc[],
 ): Promise<boolean> {
   const candidates = withdrawnDebits.filter(
-    ({ day = "", at }) => day >= bill.orderedOn && at <= bill.updatedAt,
+    ({ day, at }) => day >= bill.orderedOn && at <= bill.updatedAt,
   );
   return (
     [...Map.groupBy(candidates, ({ name }) => name).values()].some((payeeDebits) =>
@@ -242,7 +242,7 @@ export const matchBillsJob: JobKind<"billing", { buildingId: string }> = {
         if (!debit) continue;
         await transfers(tx).updateOne({ _id: debit.subject.id }, { $inc: { turns: 1 } });
         const payment = { paidBy: debit.entryId, overpaid: debit.amount - bill.amount };
-        await settleBill(tx, bill, payment, debit.day ?? bill.costOn);
+        await settleBill(tx, bill, payment, debit.day);
       }
     },
   ...untilDone,

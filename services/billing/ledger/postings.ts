@@ -28,11 +28,8 @@ export interface EntrySubject {
   id: string;
 }
 
-/**
- * One line of a ledger entry. A posting from an earlier release has no day and no caption until the migration
- * `completePostings` has run.
- */
-export interface PostingDoc extends Partial<PostingDays>, Partial<Caption> {
+/** One line of a ledger entry. */
+export interface PostingDoc extends PostingDays, Caption {
   _id: string;
   entryId: string;
   account: Account;
@@ -149,16 +146,10 @@ export async function postEntries(
     undoes ? [cause, undoes] : cause,
   );
   const existingPostings = await postings(tx)
-    .find(
-      { cause: { $in: causes } },
-      { projection: { cause: 1, movedOn: 1, day: 1, at: 1 } },
-    )
+    .find({ cause: { $in: causes } }, { projection: { cause: 1, movedOn: 1, day: 1 } })
     .toArray();
   const daysByCause = new Map(
-    existingPostings.map((posting) => [
-      posting.cause,
-      posting.movedOn ?? posting.day ?? posting.at,
-    ]),
+    existingPostings.map((posting) => [posting.cause, posting.movedOn ?? posting.day]),
   );
   const newEntries = preparedEntries.filter(
     ({ entry, lines }) => lines.length > 0 && !daysByCause.has(entry.cause),

@@ -76,8 +76,7 @@ export async function computeBalancesFromPostings(
   filter: { buildingId?: string } = {},
   options: { session?: ClientSession } = {},
 ): Promise<{ postings: number; balances: Map<string, DayBalance> }> {
-  const utcDay = { $dateToString: { date: "$at", format: "%Y-%m-%d" } };
-  const day = { $ifNull: ["$countedOn", "$day", utcDay] };
+  const day = { $ifNull: ["$countedOn", "$day"] };
   const sums = postings(db).aggregate<{
     _id: Pick<PostingDoc, "buildingId" | "account" | "currency"> & { day: string };
     balance: number;

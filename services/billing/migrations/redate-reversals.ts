@@ -5,8 +5,7 @@
  */
 
 import { type Migration, WITHOUT_DEADLINE } from "#backbone/support";
-import { choosePostingDays, type PostingDays } from "../ledger/calendar.ts";
-import type { Caption } from "../ledger/captions.ts";
+import { choosePostingDays } from "../ledger/calendar.ts";
 import { parseCause } from "../ledger/cause.ts";
 import { lockCalendar, periods } from "../ledger/periods.ts";
 import {
@@ -17,8 +16,6 @@ import {
   postEntries,
 } from "../ledger/postings.ts";
 import { inTransaction } from "./migration-transaction.ts";
-
-type Posting = PostingDoc & PostingDays & Caption;
 
 /**
  * For each kind of reversal, the kinds of ledger entry that it can reverse. Both are given as the beginning of an
@@ -52,10 +49,10 @@ const buildCauseFilter = (entryTypes: readonly string[], id = "") => ({
  * period, the reversal moves only to the first day after the closed periods.
  * @returns the last day of each closed period whose balances remain wrong
  */
-async function redateReversal(tx: LedgerWriter, reversal: Posting): Promise<string[]> {
+async function redateReversal(tx: LedgerWriter, reversal: PostingDoc): Promise<string[]> {
   const { cause, buildingId, at, day, subject, currency, amount } = reversal;
   const { document, name, flat, text } = reversal;
-  const postings = tx.collection<Posting>(POSTINGS);
+  const postings = tx.collection<PostingDoc>(POSTINGS);
   const { step: entryType, id } = parseCause(cause);
   const original = await postings.findOne(
     {
@@ -105,7 +102,7 @@ async function redateReversal(tx: LedgerWriter, reversal: Posting): Promise<stri
 }
 
 export const redateReversals: Migration = async (db, logger) => {
-  const reversals = db.collection<Posting>(POSTINGS).find(
+  const reversals = db.collection<PostingDoc>(POSTINGS).find(
     {
       cause: buildCauseFilter(Object.keys(REVERSIBLE_ENTRY_TYPES)),
       // Select only the debit line of each entry, so that each reversal is processed once.

@@ -107,10 +107,8 @@ function buildStuckMarkUpdates(
   const reason = isAccountedFor
     ? missingEarning
     : findProblem(payment, paymentUse, paymentRefunds, missingEarning);
-  // A marketplace node of release 1.6.0 doesn't say whether the job has ended.
-  const isJobKnown = paymentUse.bought === "no" || paymentUse.hasJobEnded !== undefined;
   const isDone = isAccountedFor
-    ? isJobKnown && !lacksEarning(payment, paymentUse, earning)
+    ? paymentUse.bought !== "pending" && !lacksEarning(payment, paymentUse, earning)
     : paymentUse.isFinal &&
       !reason &&
       paymentRefunds.every(({ status }) => status === "succeeded") &&

@@ -68,7 +68,7 @@ export function listMovable(contents: AccountContents): MovableLine[] {
       ? "if_named"
       : "by_default";
     const moves = subject.type === "invoice" ? guess : "always";
-    const day = posting.day ?? posting.at.toISOString().slice(0, 10);
+    const { day } = posting;
     return [
       { id, kind, day, text: `${number} ${lines[0]?.text}`, amount, currency, moves },
     ];

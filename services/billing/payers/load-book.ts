@@ -2,16 +2,14 @@
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { AccountBook } from "./book.ts";
 import { loadAccounts, loadAllocations } from "./load.ts";
-import { ensureMigrated } from "./migrate-invoices.ts";
 import type { AccountsTx } from "./repository.ts";
 
 /** Returns an in-memory working copy of the invoices, their payer accounts, and the allocations of payments to them. */
 export async function loadAccountBook(
   tx: AccountsTx,
-  storedInvoices: readonly InvoiceDoc[],
+  invoices: readonly InvoiceDoc[],
 ): Promise<AccountBook> {
   const accountBook = new AccountBook(tx.now);
-  const invoices = await ensureMigrated(tx, storedInvoices);
   accountBook.invoices.load(invoices);
   await loadAccounts(
     tx,

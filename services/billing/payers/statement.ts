@@ -4,7 +4,6 @@ import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import { CHUNK_SIZE } from "#backbone/basics";
 import { type Messages, messages } from "#shared/messages";
-import { toLocalDay } from "../basics/days.ts";
 import { refunds } from "../card-payments/repository.ts";
 import { PeriodBackwardsError } from "../invoices/errors.ts";
 import { invoices } from "../invoices/repository.ts";
@@ -101,16 +100,16 @@ export async function loadAccountStatement(
     settings.currency ??
     (await postings(db).findOne(postingsFilter))?.currency ??
     "";
-  const postingsInRange: (PostingDoc & { day: string })[] = [];
+  const postingsInRange: PostingDoc[] = [];
   let [opening, reserved] = [0, 0];
   for await (const posting of postings(db)
     .find({ ...postingsFilter, currency })
     .batchSize(CHUNK_SIZE)) {
-    const day = posting.day ?? toLocalDay(posting.at, settings.house.timeZone);
+    const { day } = posting;
     if (to && day > to) continue;
     reserved -= getJobAmount(posting);
     if (from && day < from) opening += posting.amount;
-    else postingsInRange.push({ ...posting, day });
+    else postingsInRange.push(posting);
     if (postingsInRange.length > MAX_ACCOUNT_LINES)
       throw new AccountStatementTooLongError(MAX_ACCOUNT_LINES);
   }

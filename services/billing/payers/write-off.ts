@@ -44,7 +44,7 @@ export async function findLowestDebt(
   const dailySums = sumByDay(
     laterPostings.map((posting) => ({
       ...posting,
-      day: posting.movedOn ?? posting.day ?? day,
+      day: posting.movedOn ?? posting.day,
     })),
   );
   const sumOpen = (entries: readonly Pick<Debt, "currency" | "open">[]): number =>

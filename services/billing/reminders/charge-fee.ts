@@ -16,7 +16,6 @@ import { findSettings, invoices } from "../invoices/repository.ts";
 import { toSeller } from "../invoices/settings.ts";
 import { QUANTITY_ONE } from "../invoices/tax.ts";
 import { issueAll, issuingGroup } from "../issuing/issue.ts";
-import { ensureMigrated } from "../payers/migrate-invoices.ts";
 
 /**
  * The number of characters after which the list of invoice numbers in a fee's text is cut, so that the text fits into
@@ -46,8 +45,7 @@ async function issueFeeInvoice(
   if (!overdueInvoice || overdueInvoice.status === "void") return;
   if (await invoices(tx).findOne({ source }, { projection: { _id: 1 } })) return;
   const settings = await findSettings(tx, buildingId);
-  const [{ accountId } = overdueInvoice] = await ensureMigrated(tx, [overdueInvoice]);
-  const { payerId, account, currency, buyer } = overdueInvoice;
+  const { payerId, account, accountId, currency, buyer } = overdueInvoice;
   const remindedInvoices = await invoices(tx)
     .find({ _id: { $in: invoiceIds } }, { projection: { number: 1 }, sort: { _id: 1 } })
     .toArray();

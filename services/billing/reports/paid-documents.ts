@@ -172,7 +172,7 @@ export async function loadPaidDocuments(
   const cursor = periodDocuments(db).find({ _id: { $in: prefixes } });
   for await (const { documents } of cursor) chunks.push(documents);
   const openPostings = postings.filter(
-    ({ day = "" }) => day > (closedPeriods.at(-1)?.until ?? ""),
+    ({ day }) => day > (closedPeriods.at(-1)?.until ?? ""),
   );
   for await (const documents of findPaidDocumentsInChunks({ db }, openPostings))
     chunks.push(documents);

@@ -283,35 +283,18 @@ describe("migration of an earlier release's billing data", () => {
     ]);
   });
 
-  it("a repeated migration picks up payments and reversals that old nodes made during the upgrade", async () => {
-    const { buildingId, numbered } = await house();
+  it("a repeated migration allocates the payments that were stored without allocations after its first run", async () => {
+    const { numbered } = await house();
     const invoice = numbered("Ida", 900);
     await storeInvoices(invoice);
     await migrate();
     await pay(invoice, "card", 200);
-    const _id = await pay(invoice, "cash", 300);
+    await pay(invoice, "cash", 300);
     await migrate();
     expect([
       computeOutstanding(await reloadInvoice(invoice)),
       await findViolations(),
     ]).toEqual([400, []]);
-
-    const lines = [
-      credit(cash(buildingId), 300),
-      debit(receivable(invoice.account), 300),
-    ];
-    const commonFields = { lines, subject: invoice.subject, currency: "EUR", buildingId };
-    await transact((tx) =>
-      postEntries(tx, [{ cause: `receipt.reversed/${_id}`, ...commonFields }]),
-    );
-    await raw("receipts").updateOne({ _id }, { $set: { status: "reversed" } });
-    await invoices(db).updateOne({ _id: invoice._id }, { $inc: { paid: -300 } });
-    await migrate();
-    expect([
-      computeOutstanding(await reloadInvoice(invoice)),
-      await findViolations(),
-    ]).toEqual([700, []]);
-    expect(await items(db).findOne({ _id })).toMatchObject({ takenBack: 300 });
   });
 
   it("a new invoice never gets the payment reference of an old invoice", async () => {

@@ -10,7 +10,6 @@ import { closeBooksUntil } from "../../../services/billing/closing/close.ts";
 import { billingSettings } from "../../../services/billing/invoices/repository.ts";
 import { newSettings } from "../../../services/billing/invoices/settings.ts";
 import { bank, revenue } from "../../../services/billing/ledger/accounts.ts";
-import { completePostings } from "../../../services/billing/ledger/complete-postings.ts";
 import { ensurePeriodIndexes } from "../../../services/billing/ledger/periods.ts";
 import {
   credit,
@@ -22,6 +21,7 @@ import {
   postEntry,
 } from "../../../services/billing/ledger/postings.ts";
 import { correctBalances } from "../../../services/billing/ledger/rebuild-balances.ts";
+import { completePostings } from "../../../services/billing/migrations/complete-postings.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

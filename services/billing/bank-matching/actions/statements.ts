@@ -23,7 +23,6 @@ import { statements } from "../../bank-files/repository.ts";
 import { loadRememberedLayouts } from "../../bank-files/table/remembered.ts";
 import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
-import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { storeStatement } from "../store-statement.ts";
 import { startWithdrawal } from "../withdraw.ts";
 
@@ -148,9 +147,6 @@ export const withdrawStatement = implement(
       await statements(store.db).findOne({ _id }),
       actor,
     );
-    // Ledger postings from earlier releases lack the payer's name and text, which a migration copies from the
-    // transfers. Finish that migration now, because withdrawing the statement deletes its transfers.
-    await completeBuildingPostings(store.db, buildingId);
     return store.inTransaction(
       async (tx) => {
         const loadStatement = async (): Promise<StatementDoc> =>

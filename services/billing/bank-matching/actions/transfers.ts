@@ -23,7 +23,6 @@ import {
   type ManagedChange,
 } from "../../invoices/repository.ts";
 import { loadAccounts } from "../../payers/load.ts";
-import { ensureMigrated } from "../../payers/migrate-invoices.ts";
 import { findRecordedCredit, type TransferPart } from "../matching.ts";
 import {
   filterNearbyPayments,
@@ -119,7 +118,7 @@ async function loadPayableInvoice(
   if (transfer.currency !== invoice.currency)
     throw new OtherCurrencyError(transfer.currency, invoice.currency);
   if (transfer.amount < 0) throw new TransferAmountError("a debit pays no invoice");
-  accountBook.invoices.load(await ensureMigrated(tx, [invoice]));
+  accountBook.invoices.load([invoice]);
   const { accountId } = accountBook.getDebt(id);
   if (!accountId) throw new NothingToPayError();
   return accountId;

@@ -3,7 +3,6 @@ import { findPage } from "#shared/mongo/find-page";
 import { viewOf } from "#shared/view";
 import { type LoadContext, loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
-import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { periods } from "../../ledger/periods.ts";
 import { checkBeforeClose } from "../check.ts";
 import { checkFees, type FeeCheck } from "../check-fees.ts";
@@ -14,7 +13,7 @@ const viewPeriod = viewOf(PeriodSchema);
 
 /**
  * Prepares the check that precedes closing an accounting period. These steps can't run in the closing transaction,
- * because they call other services or migrate old ledger postings.
+ * because they call other services.
  */
 async function prepareCheck(
   context: LoadContext,
@@ -22,7 +21,6 @@ async function prepareCheck(
   until: string,
 ): Promise<FeeCheck> {
   await loadOrCreateSettings(context, buildingId);
-  await completeBuildingPostings(context.db, buildingId);
   return checkFees(context, buildingId, until);
 }
 

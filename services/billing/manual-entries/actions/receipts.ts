@@ -12,7 +12,6 @@ import { checkDay } from "../../invoices/settings.ts";
 import { ReceiptReversedError } from "../../payers/errors.ts";
 import { hideNote, type ItemDoc, newItem } from "../../payers/item.ts";
 import { loadAccountBookWithInvoice } from "../../payers/load-book.ts";
-import { ensureMigrated } from "../../payers/migrate-invoices.ts";
 import { loadInvoiceDebts } from "../../payers/provider-invoices.ts";
 import { newReceipt, type ReceiptDoc, viewReceipt } from "../../payers/receipt.ts";
 import { receipts } from "../../payers/receipts.ts";
@@ -88,9 +87,7 @@ export const reverseReceipt = implement(
         throw new NotFoundError("The receipt");
       checkVersion(receipt, ifMatch);
       const invoiceRequest = { id: receipt.invoiceId, actor, ifMatch: undefined };
-      const [invoice] = await ensureMigrated(tx, [
-        await findManagedInvoice(tx, invoiceRequest),
-      ]);
+      const invoice = await findManagedInvoice(tx, invoiceRequest);
       const item = await items(tx).findOne({ _id: id });
       if (!item || receipt.status === "reversed") throw new ReceiptReversedError();
       await reverseManualItem(tx, item, reason, invoice);

@@ -11,7 +11,6 @@ import { commitAccountBook } from "../commit-book.ts";
 import { AboveCreditError } from "../errors.ts";
 import { viewAllocation } from "../item.ts";
 import { loadAllocations, loadCredits, loadDebts } from "../load.ts";
-import { ensureMigrated } from "../migrate-invoices.ts";
 import { allocations, findAccount, findManagedAccount } from "../repository.ts";
 
 export const listAllocations = implement(
@@ -42,7 +41,7 @@ async function loadInvoice(
 ) {
   const invoice = await findManagedInvoice(tx, request);
   getPayableAmount(invoice);
-  accountBook.invoices.load(await ensureMigrated(tx, [invoice]));
+  accountBook.invoices.load([invoice]);
   if (accountBook.getDebt(request.id).accountId !== accountId)
     throw new NotFoundError("The invoice");
 }

@@ -3,7 +3,6 @@ import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { runs } from "../../house-fees/repository.ts";
 import { billingSettings } from "../../invoices/repository.ts";
-import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import {
   type AccountTotals,
@@ -27,7 +26,6 @@ async function loadAccountBalances(
     );
   const balances: AccountTotals[] = [];
   for (const id of buildingIds) {
-    await completeBuildingPostings(db, id);
     const { timeZone } = await readCalendar(db, id);
     balances.push(
       ...(await readSnapshot(db, (db) => loadBalancesOnDay(db, id, date, timeZone))),

@@ -1,7 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { checkManages } from "../../invoices/repository.ts";
-import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { loadTrialBalance } from "../../ledger/trial-balance.ts";
 import {
@@ -16,7 +15,6 @@ export const listDebtors = implement(
   "billing.listDebtors",
   async ({ params: { id: buildingId, date }, actor, store: { db } }) => {
     checkManages(actor, buildingId);
-    if (date) await completeBuildingPostings(db, buildingId);
     const { timeZone } = await readCalendar(db, buildingId);
     const [accountBalances, lines] = await readSnapshot(db, (db) =>
       Promise.all([

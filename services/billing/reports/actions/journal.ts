@@ -5,7 +5,6 @@ import { formatCsvNumber, formatLargeCsv } from "#shared/text/spreadsheet";
 import { PeriodBackwardsError } from "../../invoices/errors.ts";
 import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
-import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { periods } from "../../ledger/periods.ts";
 import { type PostingDoc, postings } from "../../ledger/postings.ts";
 import { loadTrialBalance } from "../../ledger/trial-balance.ts";
@@ -33,7 +32,6 @@ export const exportJournal = implement(
       { db, call, now },
       buildingId,
     );
-    await completeBuildingPostings(db, buildingId);
     const { closedPeriods, journalPostings, paidDocuments } = await readSnapshot(
       db,
       async (db) => {
@@ -56,7 +54,7 @@ export const exportJournal = implement(
       },
     );
     const buildRow = (posting: PostingDoc) => {
-      const period = closedPeriods.find(({ until }) => until >= (posting.day ?? ""));
+      const period = closedPeriods.find(({ until }) => until >= posting.day);
       const row = buildJournalRow(posting, period?.accountNumbers ?? accountNumbers);
       const [debit, credit] = [row.debit, row.credit].map((sum) =>
         formatCsvNumber(sum, acceptLanguage),

@@ -1,14 +1,13 @@
 /**
- * A migration that adds the day and the caption (the journal's descriptive fields) to postings from earlier releases.
- * Such a posting stays on the day on which it was posted.
+ * A migration that adds the day and the caption (the journal's descriptive fields) to postings that have only
+ * the time `at`. Such a posting stays on the day on which it was posted.
  */
-import type { Db, Filter } from "mongodb";
-import type { Logger } from "#backbone";
-import { upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
-import { choosePostingDays, toLocalDay } from "./calendar.ts";
-import { loadCaptions } from "./captions.ts";
-import { readCalendar } from "./periods.ts";
-import { type PostingDoc, postings } from "./postings.ts";
+import type { Db } from "mongodb";
+import { type Migration, upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
+import { choosePostingDays, toLocalDay } from "../ledger/calendar.ts";
+import { loadCaptions } from "../ledger/captions.ts";
+import { readCalendar } from "../ledger/periods.ts";
+import { type PostingDoc, postings } from "../ledger/postings.ts";
 
 const INCOMPLETE = { day: { $exists: false } };
 
@@ -47,21 +46,9 @@ async function backfillBatch(db: Db, oldPostings: readonly PostingDoc[]): Promis
   }
 }
 
-export async function completePostings(
-  db: Db,
-  logger: Pick<Logger, "info">,
-  filter: Filter<PostingDoc> = {},
-): Promise<void> {
-  await upgradeDocuments(
-    postings(db).find({ ...filter, ...INCOMPLETE }, WITHOUT_DEADLINE),
+export const completePostings: Migration = (db, logger) =>
+  upgradeDocuments(
+    postings(db).find(INCOMPLETE, WITHOUT_DEADLINE),
     (oldPostings) => backfillBatch(db, oldPostings),
     logger,
   );
-}
-
-/**
- * Adds the missing day and caption to one building's postings from earlier releases. Running the migration once is not
- * enough, because nodes of the earlier release keep posting during an upgrade.
- */
-export const completeBuildingPostings = (db: Db, buildingId: string): Promise<void> =>
-  completePostings(db, { info() {} }, { buildingId });
