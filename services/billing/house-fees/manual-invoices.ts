@@ -28,6 +28,7 @@ export async function loadManualInvoices(
       kind: "invoice",
       status: { $ne: "void" },
       source: { $exists: false },
+      runId: { $exists: false },
     })
     .toArray();
   return (correction) => {

@@ -81,12 +81,20 @@ const FEE_INVOICE_FIELDS = {
   undecidedNoteIds: 1,
   confirmedNotes: 1,
 };
-const OLDEST_FIRST = { projection: FEE_INVOICE_FIELDS, sort: { _id: 1 } };
 
-const buildRunFilter = ({ _id }: Pick<RunDoc, "_id">, unitIds?: readonly string[]) => ({
-  runId: _id,
-  ...(unitIds && { unitId: { $in: unitIds } }),
-});
+/** Loads a run's matching invoices, oldest first. They are sorted here, so that MongoDB doesn't scan the `_id` index. */
+async function loadRunInvoices(
+  invoices: QueryableCollection<InvoiceDoc>,
+  { _id: runId, buildingId }: RunDoc,
+  filter: Filter<InvoiceDoc>,
+  unitIds: readonly string[] | undefined,
+): Promise<InvoiceDoc[]> {
+  const unitFilter = unitIds && { buildingId, unitId: { $in: unitIds } };
+  const docs = await invoices
+    .find({ runId, ...filter, ...unitFilter }, { projection: FEE_INVOICE_FIELDS })
+    .toArray();
+  return docs.sort((a, b) => (a._id < b._id ? -1 : 1));
+}
 
 function toFeeInvoice(invoice: InvoiceDoc): FeeInvoice[] {
   const { unitId, period } = invoice;
@@ -134,13 +142,11 @@ const omitConfirmed = (
  */
 export async function loadActiveInvoices(
   invoices: QueryableCollection<InvoiceDoc>,
-  run: Pick<RunDoc, "_id"> | null,
+  run: RunDoc | null,
   unitIds?: readonly string[],
 ): Promise<FeeInvoice[]> {
   if (!run) return [];
-  const docs = await invoices
-    .find({ ...buildRunFilter(run, unitIds), status: { $ne: "void" } }, OLDEST_FIRST)
-    .toArray();
+  const docs = await loadRunInvoices(invoices, run, { status: { $ne: "void" } }, unitIds);
   const $in = docs.flatMap(({ _id, credited }) => (credited > 0 ? _id : []));
   const notes =
     $in.length > 0 ? await loadNotes(invoices, { "subject.id": { $in } }) : [];
@@ -165,12 +171,8 @@ export async function loadReplacedInvoices(
   unitIds?: readonly string[],
 ): Promise<ReplacedInvoice[]> {
   if (!run?.hasReplaced) return [];
-  const cancelledFilter = {
-    ...buildRunFilter(run, unitIds),
-    status: "void",
-    number: { $ne: null },
-  };
-  const docs = await invoices.find(cancelledFilter, OLDEST_FIRST).toArray();
+  const cancelledFilter = { status: "void" as const, number: { $ne: null } };
+  const docs = await loadRunInvoices(invoices, run, cancelledFilter, unitIds);
   const $in = docs.map(({ _id }) => _id);
   const notes = await loadNotes(invoices, { "subject.id": { $in } });
   const byInvoice = Map.groupBy(notes, ({ corrects }) => corrects?.id);

@@ -31,7 +31,8 @@ export async function ensureInvoiceIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, status: 1, _id: -1 } },
       { key: { buildingId: 1, status: 1, dueAt: 1 } },
       { key: { runId: 1, status: 1, _id: 1 }, sparse: true },
-      { key: { runId: 1, unitId: 1 }, partialFilterExpression: { runId: { $gt: "" } } },
+      // This index also finds the invoices that belong to no run.
+      { key: { buildingId: 1, runId: 1, unitId: 1 } },
       {
         key: { runId: 1, credited: 1 },
         partialFilterExpression: { credited: { $gt: 0 } },
