@@ -16,6 +16,7 @@ import { type Rest, startProduct } from "#harness/product";
 import type { Bench, Figures, Goal } from "./lib/bench.ts";
 import { registerCleanup } from "./lib/cleanups.ts";
 import { readProcessorMs } from "./lib/cost.ts";
+import { seedCreditedFees } from "./lib/credited-fees.ts";
 import { getFigure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
@@ -26,6 +27,10 @@ const PAGE_SIZE = 10;
  */
 const MIN_REQUESTS = 100;
 const REQUEST_KINDS = ["lists", "search", "desk", "reports"] as const;
+/** There are about 175 reports, and the time of a single pass through them varies by half from round to round. */
+const REQUESTS_PER_KIND = 700;
+const FEE_JOBS = ["corrections", "phone"] as const;
+const FEE_JOB_REPETITIONS = 20;
 
 /** Creates a test environment without the general rate limit, which would allow only a few exports a minute. */
 export const openWorldWithoutRateLimit = (): Promise<World> =>
@@ -38,11 +43,12 @@ export const openWorldWithoutRateLimit = (): Promise<World> =>
 export async function measureCpuMsPerRequest(
   { client }: World,
   requests: readonly (() => Promise<{ status: number }>)[],
+  minRequests = MIN_REQUESTS,
 ): Promise<number> {
   const { pid } = await client.db("admin").command({ serverStatus: 1 });
   const readCpuMs = (): number =>
     readProcessorMs(process.pid) + readProcessorMs(Number(pid));
-  const repetitions = Math.ceil(MIN_REQUESTS / requests.length);
+  const repetitions = Math.ceil(minRequests / requests.length);
   const before = readCpuMs();
   for (let n = 0; n < repetitions; n++)
     for (const request of requests) {
@@ -80,6 +86,8 @@ function classifyRequest({
 interface Size {
   readonly buildings: number;
   readonly years: number;
+  /** The number of flats in the one building in which the fee jobs are measured. */
+  readonly flats: number;
 }
 const formatSize = ({ buildings, years }: Size): string =>
   `${buildings} buildings, ${12 * years} months`;
@@ -93,7 +101,11 @@ async function createInstallation(size: Size) {
   await renewTokens(history);
   const close = (): Promise<void> => world.dispose().finally(closeHistory);
   const questions = await discoverRequests(history, PAGE_SIZE);
-  return { name: formatSize(size), world, history, questions, close };
+  const feeHouse = await seedCreditedFees(world, history.till.rest, {
+    flats: size.flats,
+    months: 12 * size.years,
+  });
+  return { name: formatSize(size), world, history, questions, feeHouse, close };
 }
 
 /**
@@ -105,17 +117,28 @@ const renewTokens = ({ till, people }: History): Promise<void> =>
 const createGrowthBench = (id: string, small: Size, large: Size): Bench => ({
   id,
   title:
-    "We call every list, search and report in a small installation, and in one with ten times as many months of building history. The figures are the average processor time of a request, in the node and MongoDB together. *Desk* is the list of tickets",
-  units: Object.fromEntries(REQUEST_KINDS.map((kind) => [kind, "ms"])),
+    "We call every list, search and report in a small installation, and in one with ten times as many months of building history. The figures are the average processor time of a request, in the node and MongoDB together. *Desk* is the list of tickets. Two jobs run in one more building, which has 60 or 600 flats: *corrections* previews the correction of a month in which every invoice has a credit note, and *phone* changes a phone number and waits for the check of the fees",
+  units: Object.fromEntries([...REQUEST_KINDS, ...FEE_JOBS].map((kind) => [kind, "ms"])),
   maxRounds: 3,
   // No warm-up round is needed, because every request has already been sent once while the list of requests was
   // collected.
   warmUp: false,
-  goals: REQUEST_KINDS.map((kind) =>
-    createRatioGoal(kind, formatSize(large), formatSize(small), 1.5),
-  ),
+  goals: [
+    ...REQUEST_KINDS.map((kind) =>
+      createRatioGoal(kind, formatSize(large), formatSize(small), 1.5),
+    ),
+    // Both jobs read every flat, but must not grow faster than the flats, or with the months.
+    ...FEE_JOBS.map((job) =>
+      createRatioGoal(
+        job,
+        formatSize(large),
+        formatSize(small),
+        large.flats / small.flats,
+      ),
+    ),
+  ],
   limit:
-    "A list reads one page of rows through an index, however much else is stored. A search ranks the newest 500 hits. Exports and totals read all the data that they cover, so [these requests](../operators/scaling.md#reads) get slower as a building's own history grows.",
+    "A list reads one page of rows through an index, however much else is stored. A search ranks the newest 500 hits. Exports and totals read all the data that they cover, so [these requests](../operators/scaling.md#reads) get slower as a building's own history grows. Most of the reports' rise comes from a person's export and the list of fees to correct.",
   async open() {
     const installations = [
       await createInstallation(small),
@@ -126,24 +149,37 @@ const createGrowthBench = (id: string, small: Size, large: Size): Bench => ({
     );
     const existsInBothSizes = (question: ReadRequest): boolean =>
       names.every((requestNames) => requestNames.has(describeRequest(question)));
-    const variants = installations.map(({ name, world, history, questions }) => ({
-      name,
-      async measure(): Promise<Figures> {
-        await renewTokens(history);
-        const figures: Record<string, number> = {};
-        for (const kind of REQUEST_KINDS) {
-          const selectedQuestions = questions.filter(
-            (question) =>
-              classifyRequest(question) === kind && existsInBothSizes(question),
-          );
-          const requests = selectedQuestions.map(
-            (question) => () => sendRequest(history, question),
-          );
-          figures[kind] = await measureCpuMsPerRequest(world, requests);
-        }
-        return figures;
-      },
-    }));
+    const variants = installations.map(
+      ({ name, world, history, questions, feeHouse }) => ({
+        name,
+        async measure(): Promise<Figures> {
+          await renewTokens(history);
+          const figures: Record<string, number> = {};
+          for (const kind of REQUEST_KINDS) {
+            const selectedQuestions = questions.filter(
+              (question) =>
+                classifyRequest(question) === kind && existsInBothSizes(question),
+            );
+            const requests = selectedQuestions.map(
+              (question) => () => sendRequest(history, question),
+            );
+            figures[kind] = await measureCpuMsPerRequest(
+              world,
+              requests,
+              REQUESTS_PER_KIND,
+            );
+          }
+          await history.till.rest.renew(feeHouse.manager);
+          for (const job of FEE_JOBS)
+            figures[job] = await measureCpuMsPerRequest(
+              world,
+              [feeHouse[job]],
+              FEE_JOB_REPETITIONS,
+            );
+          return figures;
+        },
+      }),
+    );
     return {
       variants,
       notes: installations.map(
@@ -158,14 +194,14 @@ const createGrowthBench = (id: string, small: Size, large: Size): Bench => ({
 
 export const growth = createGrowthBench(
   "growth",
-  { buildings: 3, years: 1 },
-  { buildings: 10, years: 3 },
+  { buildings: 3, years: 1, flats: 60 },
+  { buildings: 10, years: 3, flats: 600 },
 );
 
 export const growthAtFullSize = createGrowthBench(
   "growth100",
-  { buildings: 30, years: 1 },
-  { buildings: 100, years: 3 },
+  { buildings: 30, years: 1, flats: 60 },
+  { buildings: 100, years: 3, flats: 600 },
 );
 
 const TICKET_COUNTS = [100, 10_000] as const;
