@@ -44,7 +44,7 @@ run(async () => {
       "No start with development settings is running on this data directory",
       `run \`${startCommand}\` in another terminal first`,
     );
-  const duplicates = services.filter((name) => running.services?.includes(name));
+  const duplicates = services.filter((name) => running.services.includes(name));
   if (duplicates.length > 0)
     warn(
       `npm start also runs ${duplicates.join(", ")}, so it keeps the REST requests and shares the events; remedy: start it again with \`${startCommand}\``,

@@ -11,7 +11,7 @@ export interface DemoContext extends RegistrationContext, People {
   buildingId: string;
   /**
    * The ids of all demo buildings. The second building is missing if the demo was created without its three months of
-   * history, or by an earlier release.
+   * history.
    */
   buildingIds: ReadonlyMap<House, string>;
   /** The time at which the demo was first started, in the buildings' time zone. */

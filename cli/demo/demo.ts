@@ -2,7 +2,7 @@
  * Creates the demo data through the REST API when a development start finds an empty database. It also continues a demo
  * that was interrupted.
  */
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { PEOPLE, PROVIDERS } from "./accounts.ts";
 import type { Backdater } from "./backdater.ts";
@@ -13,11 +13,6 @@ import { retry } from "./retry.ts";
 import { FIRST_STEPS, HISTORY_STEPS, LAST_STEP, type Step } from "./steps.ts";
 
 export const PROGRESS_FILE = "demo-progress.json";
-/**
- * Release 1.2.0 wrote the time of its first start to this file, and deleted the file once the demo's history was
- * complete.
- */
-const LEGACY_PENDING_FILE = "demo-pending";
 /** The name under which the progress file records the first step, which creates the demo's accounts and buildings. */
 const SETUP_STEP = "stage";
 /**
@@ -116,8 +111,7 @@ function listSteps(
 
 /**
  * Loads the progress of this database's demo, or starts a new record if the database has no buildings.
- * @returns undefined if nothing must be seeded, because the database holds other buildings or an earlier release's
- * finished demo
+ * @returns undefined if nothing must be seeded, because the database holds other buildings
  */
 async function openProgress(
   root: Account,
@@ -129,13 +123,6 @@ async function openProgress(
   if (file) rmSync(file, { force: true });
   const begunAt = new Date().toISOString();
   const record: ProgressRecord = { adminId: root.id, begunAt, done: [], commands: {} };
-  if ((await root.call("GET", "/buildings?limit=1")).items.length === 0)
-    return new Progress(record, file);
-  const pendingFile = dataDir && join(dataDir, LEGACY_PENDING_FILE);
-  if (!pendingFile || !existsSync(pendingFile)) return undefined;
-  record.begunAt = readFileSync(pendingFile, "utf8");
-  record.done = [SETUP_STEP, ...FIRST_STEPS.map(({ name }) => name)];
-  const progress = new Progress(record, file);
-  rmSync(pendingFile);
-  return progress;
+  const { items } = await root.call("GET", "/buildings?limit=1");
+  return items.length === 0 ? new Progress(record, file) : undefined;
 }

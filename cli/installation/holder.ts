@@ -60,7 +60,7 @@ export function findCommand(pid: number): string | undefined {
   if (!(pid > 0) || pid === process.pid || !isAlive(pid)) return undefined;
   // On a system without /proc, the command line can't be read, so any living process is assumed to run `start`.
   return DATA_COMMAND_PATTERN.exec(
-    tryReadFile(`/proc/${pid}/cmdline`) ?? "scripts/start.ts",
+    tryReadFile(`/proc/${pid}/cmdline`) ?? "commands/start.ts",
   )?.[1];
 }
 

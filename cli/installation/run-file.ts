@@ -18,10 +18,10 @@ export interface RunFile {
   /** The URL of RabbitMQ's management API. It is null if the user has set AMQP_URL but not RABBITMQ_MANAGEMENT_URL. */
   managementUrl: string | null;
   metricsUrl: string;
-  /** The optional services that are enabled. Releases before 1.4.0 don't write this field. */
-  optionalServices?: readonly string[];
-  /** The services that the nodes run. Releases before 1.9.0 don't write this field. */
-  services?: readonly string[];
+  /** The optional services that are enabled. */
+  optionalServices: readonly string[];
+  /** The services that the nodes run. */
+  services: readonly string[];
   /** The settings that a further node needs besides the URLs and `.env`. They are written only in development. */
   nodeSettings?: NodeJS.ProcessEnv;
   /** True if the nodes restart when a file is saved. */

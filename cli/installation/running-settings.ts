@@ -14,9 +14,7 @@ export const toServerSettings = (running: RunFile): Source => ({
   MONGO_URL: running.mongoUrl,
   AMQP_URL: running.amqpUrl,
   TRANSPORTER_URL: running.transporterUrl,
-  ...(running.optionalServices && {
-    OPTIONAL_SERVICES: running.optionalServices.join() || "none",
-  }),
+  OPTIONAL_SERVICES: running.optionalServices.join() || "none",
 });
 
 /**

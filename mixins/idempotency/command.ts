@@ -38,10 +38,10 @@ import { ActionProgress, waitForFinalResponse } from "./progress.ts";
 
 /**
  * The hashes under which a command's response is stored. `seal` is the key that encrypts the response, if it is stored
- * encrypted. `earlierHash` is the hash that an earlier release has stored for the same parameters, if it differs.
+ * encrypted.
  */
 export type CommandKey = Pick<ResponseDoc, "_id" | "hash" | "state"> &
-  Pick<Command, "actorId" | "shownOnce"> & { seal?: Uint8Array; earlierHash?: string };
+  Pick<Command, "actorId" | "shownOnce"> & { seal?: Uint8Array };
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
 
@@ -90,12 +90,11 @@ const omitPasswords = (params: unknown): object =>
  */
 async function findResponse(
   db: Db,
-  { _id, hash, earlierHash = hash, shownOnce, seal: encryptionKey }: CommandKey,
+  { _id, hash, shownOnce, seal: encryptionKey }: CommandKey,
 ): Promise<{ answer: unknown } | undefined> {
   const storedDoc = await readResponse(db, _id);
   if (!storedDoc) return undefined;
-  if (storedDoc.hash !== hash && storedDoc.hash !== earlierHash)
-    throw new KeyReusedError();
+  if (storedDoc.hash !== hash) throw new KeyReusedError();
   const doc =
     storedDoc.state === "running" ? await waitForFinalResponse(db, storedDoc) : storedDoc;
   if (doc.state === "failed") throw new ActionIncompleteError();

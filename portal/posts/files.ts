@@ -2,7 +2,6 @@
 
 import { keepPreviousData, useQuery } from "@tanstack/preact-query";
 import { api, type Post } from "../api/api.ts";
-import { sendWithNewField } from "../api/new-field.ts";
 import { toDescriptionName } from "../photos/descriptions.tsx";
 import type { GalleryFile } from "../photos/gallery.tsx";
 import type { PhotoSelection } from "../photos/picker.tsx";
@@ -22,9 +21,7 @@ export async function uploadPhotos(
 ): Promise<string[] | undefined> {
   const files = await photos.uploadAll((file, { key }) => {
     const description = values?.optional(toDescriptionName(key));
-    return sendWithNewField(description ? { description } : {}, (field) =>
-      api.post("/files", { query: { ...field }, file }),
-    );
+    return api.post("/files", { query: description ? { description } : {}, file });
   });
   return files.length > 0 ? files.map(({ id }) => id) : undefined;
 }

@@ -2,7 +2,6 @@
 
 import { useRef } from "preact/hooks";
 import { api, type Input, type Ticket } from "../api/api.ts";
-import { sendWithNewField } from "../api/new-field.ts";
 import { ApiError, isTransientError } from "../api/problem.ts";
 import { isAlarmPromised, readEmergencyAnswer } from "../danger/question.tsx";
 import { t as danger } from "../danger/words.ts";
@@ -62,21 +61,14 @@ const readEmergency = async (values: FormValues): Promise<boolean | undefined> =
  * Posts a comment. An emergency is sent with `keepMerged`, without which a node of 1.9.0 separates a duplicate whose
  * main ticket already has the same danger.
  */
-export function postComment(
+export const postComment = (
   { id }: Ticket,
-  {
-    toFormerReporter,
-    ...comment
-  }: NonNullable<Input<"post", "/tickets/{id}/comments">["body"]>,
-): Promise<unknown> {
-  const newFields = {
-    toFormerReporter,
-    ...(comment.isEmergency && { keepMerged: true }),
-  };
-  return sendWithNewField(newFields, (field) =>
-    api.post("/tickets/{id}/comments", { path: { id }, body: { ...comment, ...field } }),
-  );
-}
+  comment: NonNullable<Input<"post", "/tickets/{id}/comments">["body"]>,
+): Promise<unknown> =>
+  api.post("/tickets/{id}/comments", {
+    path: { id },
+    body: { ...comment, ...(comment.isEmergency && { keepMerged: true }) },
+  });
 
 /** Returns the reply's text. An emergency can be sent without one, and then gets a standard text. */
 const readText = ({ text }: FormValues): string =>
@@ -161,15 +153,14 @@ export function useSendReply(
     await photos.uploadAll(
       (file, { key, isLast }) => {
         if (hasOnlyPhotos && isLast) notifyingPhotos.current.add(key);
-        return sendWithNewField(
-          { ...readers, ...(notifyingPhotos.current.has(key) && { notify: true }) },
-          (field) =>
-            api.post("/tickets/{id}/attachments", {
-              path: { id: ticket.id },
-              query: { ...field },
-              file,
-            }),
-        );
+        return api.post("/tickets/{id}/attachments", {
+          path: { id: ticket.id },
+          query: {
+            ...readers,
+            ...(notifyingPhotos.current.has(key) && { notify: true }),
+          },
+          file,
+        });
       },
       { isFinal: true },
     );

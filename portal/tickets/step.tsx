@@ -16,17 +16,10 @@ export const MAX_REASON_LENGTH = 1_000;
 export const transitionTicket = ({ id }: Ticket, body: Transition): Promise<Ticket> =>
   api.post("/tickets/{id}/transitions", { path: { id }, body });
 
-/**
- * Returns the value for `skipStart`, which allows resolving a ticket that was never started. It is undefined instead of
- * false when not needed, because during an upgrade a node of 1.6.0 would reject the field.
- */
-export const needsSkipStart = (
-  tickets: Ticket[],
-  to: Ticket["status"],
-): true | undefined =>
-  (to === "resolved" &&
-    tickets.some(({ status }) => status === "open" || status === "deferred")) ||
-  undefined;
+/** Returns the value for `skipStart`, which allows resolving a ticket that was never started. */
+export const needsSkipStart = (tickets: Ticket[], to: Ticket["status"]): boolean =>
+  to === "resolved" &&
+  tickets.some(({ status }) => status === "open" || status === "deferred");
 
 /**
  * Returns functions that start and resolve the ticket. If the ticket has no assignee and the current user is on the

@@ -23,7 +23,7 @@ import { type CodeVersion, CURRENT_CODE, resolveCode } from "./product/checkout.
  * the copy of the code.
  */
 const START_COMMANDS = {
-  checkout: ["scripts/start.ts"],
+  checkout: ["cli/commands/start.ts"],
   package: ["dist/scripts/residents.mjs", "start"],
 };
 type Distribution = keyof typeof START_COMMANDS;

@@ -15,6 +15,8 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "The library exports only what its manual shows": [
     "route POST /api/v1/ops/pauses: gives /200/application/json/unableNodes: it was removed",
     "action ops.pause: gives /unableNodes: it was removed",
+    "route POST /api/v1/ai/questions: gives /200/application/json/suggestion: it was removed",
+    "action ai.ask: gives /suggestion: it was removed",
   ],
   // Accounts
   "Only the mail's reader sets a password or confirms an address": [

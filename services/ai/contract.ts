@@ -55,10 +55,7 @@ const TriageSchema = Type.Object({
     description: "Words in the text that led to the result.",
   }),
 });
-/**
- * A ticket's suggested category and priority, as the API returns them. The field `sure` is placed after the fields of
- * earlier releases, so that the order of those fields in the JSON stays the same.
- */
+/** A ticket's suggested category and priority, as the API returns them. */
 const TriageViewSchema = Type.Object({
   ...TriageSchema.properties,
   sure: Type.Boolean({
@@ -209,16 +206,6 @@ export const ai = defineContract({
             "The answer as plain text. If no answer was found, the text says so and suggests whom to ask.",
         }),
         sources: Type.Array(SourceSchema),
-        suggestion: Type.Optional(
-          Type.Object(
-            { text: Type.String(), source: SourceSchema },
-            {
-              deprecated: true,
-              description:
-                "This field is never present. If no answer was found, show the results of `GET /search` for the question.",
-            },
-          ),
-        ),
         ...providerFields,
       }),
       rest: { ...command("/ai/questions"), perMinute: 20 },

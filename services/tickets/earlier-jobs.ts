@@ -39,7 +39,6 @@ export const backfillJobStates: JobKind<"tickets", object> = {
           ? { isOpen: false }
           : Promise.reject(error),
       );
-      if (isOpen === undefined) throw new Error("The marketplace is not upgraded yet.");
       isOpenByTicket.set(_id, isOpen);
     }
     return async (tx) => {

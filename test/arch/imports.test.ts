@@ -200,8 +200,8 @@ describe("import rules", () => {
     expect(formatImports(loadImports("cli").filter(isWrong))).toEqual([]);
   });
 
-  it("every file in cli/commands has a one-line entry point in scripts/", () => {
-    for (const name of readdirSync(join(ROOT, "cli/commands")))
+  it("the commands that Kubernetes runs have a one-line entry point in scripts/", () => {
+    for (const name of ["backup.ts", "restore.ts", "repl.ts"])
       expect(readFileSync(join(ROOT, "scripts", name), "utf8")).toBe(
         `import "../cli/commands/${name}";\n`,
       );

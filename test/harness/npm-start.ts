@@ -1,4 +1,4 @@
-/** Runs `scripts/start.ts` in a child process, as a user's `npm start` would. Each process has its own data directory. */
+/** Runs the command `start` in a child process, as a user's `npm start` would. Each process has its own data directory. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -32,7 +32,7 @@ export function npmStart(
   };
   const child = spawn(
     process.execPath,
-    ["--disable-warning=ExperimentalWarning", "scripts/start.ts", ...args],
+    ["--disable-warning=ExperimentalWarning", "cli/commands/start.ts", ...args],
     {
       cwd: ROOT,
       env: {

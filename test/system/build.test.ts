@@ -64,7 +64,7 @@ describe("the build", () => {
       "cli/start.ts": 'import "./lib/say.ts"; import type { A } from "./lib/types.ts";',
       "cli/lib/say.ts": "",
       "cli/lib/types.ts": "",
-      "scripts/start.ts": 'import "../cli/start.ts";',
+      "scripts/backup.ts": 'import "../cli/start.ts";',
       "scripts/build-portal.ts": "",
       "scripts/testing/run-tests.ts": "",
       "mixins/outbox.test.ts": "",
@@ -75,7 +75,7 @@ describe("the build", () => {
       "cli/lib/say.js",
       "cli/residents.mjs",
       "cli/start.js",
-      "scripts/start.js",
+      "scripts/backup.js",
     ]);
   });
 

@@ -151,16 +151,9 @@ it("a background job that is started while seeding backdated data runs with the 
   expect(Date.parse(issuedAt)).toBeGreaterThanOrEqual(now.toMillis());
 });
 
-it("a demo that release 1.2.0 seeded completely is not seeded again, and a partly seeded one counts as unfinished", async () => {
-  const file = join(dataDir, PROGRESS_FILE);
-  const { begunAt } = JSON.parse(readFileSync(file, "utf8"));
-  rmSync(file);
+it("a database that has buildings but no progress file is not seeded", async () => {
+  rmSync(join(dataDir, PROGRESS_FILE));
   expect([await seed(), isUnfinished(dataDir)]).toEqual([false, false]);
-  writeFileSync(join(dataDir, "demo-pending"), begunAt);
-  expect([await seed({ backdater: undefined }), isUnfinished(dataDir)]).toEqual([
-    false,
-    true,
-  ]);
 });
 
 it("refuses to create backdated data in production", () =>

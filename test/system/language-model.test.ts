@@ -36,7 +36,7 @@ import { rowsOf } from "../support/sets/triage-and-moderation.ts";
 
 const { installed, AI_MODEL_DIR } = await setUp(async (defer) => {
   const settings = { AI_MODEL_DIR: "", DATA_DIR: join(ROOT, ".data/test") };
-  await promisify(execFile)(process.execPath, [join(ROOT, "scripts/model.ts")], {
+  await promisify(execFile)(process.execPath, [join(ROOT, "cli/commands/model.ts")], {
     env: { ...process.env, ...settings },
   });
   const empty = mkdtempSync(join(tmpdir(), "model-"));

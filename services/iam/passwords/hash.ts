@@ -23,8 +23,8 @@ export const hashPassword = (password: string): Promise<string> =>
 const UNUSABLE_PREFIX = "$argon2id$v=19$m=19456,t=2,p=1$bm8gcGFzc3dvcmQgaGVyZQ$";
 
 /**
- * Returns a well-formed hash that no password matches, for an account without a password. Nodes of earlier releases can
- * read it, and a login takes as long as with any other hash.
+ * Returns a well-formed hash that no password matches, for an account without a password. A login then takes as long as
+ * with any other hash.
  */
 export const createUnusableHash = (): string =>
   UNUSABLE_PREFIX + randomBytes(32).toString("base64").replace("=", "");

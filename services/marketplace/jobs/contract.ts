@@ -194,11 +194,9 @@ export const jobActions = {
       startsAt: Time,
       endsAt: Time,
       isOff: Type.Boolean({ description: "The job is cancelled." }),
-      isOpen: Type.Optional(
-        Type.Boolean({
-          description: "Whether the job is neither cancelled nor completed.",
-        }),
-      ),
+      isOpen: Type.Boolean({
+        description: "Whether the job is neither cancelled nor completed.",
+      }),
     }),
   }),
   transitionJob: action({

@@ -207,7 +207,7 @@ async function notifyOfSeparation(
   const timeZone = await findTimeZone(tx, buildingId);
   await notify(tx, event, {
     to: await findResponsibleStaff(tx, { ...separated, buildingId }),
-    // A node of release 1.8.0 would fail on a template that it doesn't know.
+    // A node of release 1.9.0 would fail on a template that it doesn't know.
     template: "ticket_status_changed",
     variables: {
       ...describeTicket(event),

@@ -125,7 +125,7 @@ async function loadInvoiceDetails(
     id,
     ...(userId && { userId }),
   });
-  // A billing node of an earlier release returns only the token, so empty values replace the invoice's details.
+  // Billing returns only the token for an invoice that it doesn't know. An error would hold back a whole digest.
   const emptyInvoice = {
     number: null,
     purpose: "",

@@ -22,8 +22,8 @@ type ResidencyTx = Tx<"residency">;
 
 const JOB_KIND = "erase-login";
 /**
- * How long to wait for the iam service to send a deleted user's name. The name normally arrives within seconds, but a
- * node of release 1.1.0 never sends it.
+ * How long to wait for the iam service to send a deleted user's name. The name normally arrives within seconds, but its
+ * event may be late or lost.
  */
 const WAIT_FOR_NAME_MS = 10 * MINUTE_MS;
 

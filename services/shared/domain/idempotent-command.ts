@@ -14,8 +14,8 @@ export interface IdempotencyKeyMeta {
    */
   idempotency?: { action: string; key: string };
   /**
-   * Is used instead of `idempotency` if the response contains a secret. Nodes of earlier releases would store that
-   * secret with the response. They don't know this separate field, so they ignore the key and store nothing.
+   * Is used instead of `idempotency` if the response contains a secret. Nodes of 1.9.0 send and read such a key
+   * only under this name.
    */
   idempotencyOfSecret?: { action: string; key: string };
   /** Set by the gateway if the service is overloaded. The action then must not run, but may return a stored response. */
@@ -55,5 +55,5 @@ export async function buildIdempotentCommand(
     parallelism: 1,
   };
   const slowHash = await hashQueue(() => hashRaw(command.hash + key, options));
-  return { ...command, hash: slowHash.toString("hex"), earlierHash: command.hash };
+  return { ...command, hash: slowHash.toString("hex") };
 }

@@ -1,5 +1,5 @@
 /** Tests that requests with secrets leave a line in the security log, and nothing that reveals a secret. */
-import { createHash, randomBytes } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { describe, expect, it, jest } from "@jest/globals";
 import { HOUR_MS } from "#backbone/basics";
 import { commandKey } from "#backbone/support";
@@ -48,13 +48,6 @@ describe("a password under an Idempotency-Key", () => {
       "IDEMPOTENCY_KEY_REUSED",
     );
     expect((await responses.findOne({ _id })).hash).not.toBe(fastHash);
-  });
-
-  it("is still recognised if release 1.7.0 has stored the request", async () => {
-    const json = JSON.stringify({ currentPassword: ann.password, email: params.email });
-    const hash = createHash("sha256").update(json).digest("hex");
-    await responses.updateOne({ _id }, { $set: { hash } });
-    expect(await changeEmail(params)).toBe("true");
   });
 });
 

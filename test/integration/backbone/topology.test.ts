@@ -144,7 +144,7 @@ describe("RabbitMQ topology", () => {
     expect(new Set(boundQueues).size).toBeGreaterThan(8);
   });
 
-  /** Runs `scripts/bindings.ts` and returns its output. */
+  /** Runs `cli/commands/bindings.ts` and returns its output. */
   async function runBindingsScript(...args: string[]): Promise<string> {
     const { amqpUrl, managementUrl } = testServers();
     const { username, password } = new URL(amqpUrl);
@@ -161,7 +161,7 @@ describe("RabbitMQ topology", () => {
     };
     const { stdout } = await promisify(execFile)(
       process.execPath,
-      ["scripts/bindings.ts", ...args],
+      ["cli/commands/bindings.ts", ...args],
       { env },
     ).finally(() => rmSync(file));
     return stdout;

@@ -236,33 +236,3 @@ describeInChromium("the start page", () => {
     await look(page, "start-caretaker");
   });
 });
-
-describeInChromium("during an upgrade from 1.6.0", () => {
-  /** Renames the new fields in the page's requests, so that the server rejects them as an old node does. */
-  const rejectNewFields = (page: Page) =>
-    page.route(/\/(comments|transitions)$/, async (route) => {
-      const body = route.request().postData() ?? "";
-      const postData = body.replace(/"(keepMerged|skipStart)"/, '"unknown_$1"');
-      const response = await route.fetch({ postData });
-      const text = await response.text();
-      await route.fulfill({ response, body: text.replaceAll("unknown_", "") });
-    });
-
-  it("the portal can still send an emergency and resolve a ticket when an old node rejects the new fields", async () => {
-    const path = await report("The stairs creak");
-    const [resident, caretaker] = [
-      await logIn(ann, `/app${path}`),
-      await logIn(carl, `/app${path}`),
-    ];
-    for (const page of [resident, caretaker]) await rejectNewFields(page);
-    await resident.locator("[name=urgency][value=yes]").check();
-    await reply(resident, "Please come now.");
-    expect((await read(path)).priority).toBe("urgent");
-    await toggleDetails(caretaker);
-    await button(caretaker, "Start work").click();
-    await button(caretaker, "Start work").waitFor({ state: "detached" });
-    await toggleDetails(caretaker);
-    await reply(caretaker, "The step is fixed.", "Send and resolve");
-    expect((await read(path)).status).toBe("resolved");
-  });
-});

@@ -259,13 +259,16 @@ describe("docker-compose.yml and Dockerfile", () => {
 
   it("docker-compose.yml contains no password, and the image can run the operators' tools", async () => {
     expect(compose.match(/(PASSWORD|PASS): (?!\$\{|"")/g)).toBeNull();
-    for (const tool of ["backup", "restore", "bindings", "repl"])
-      for (const args of [[`scripts/${tool}.ts`], ["scripts/residents", tool]])
-        await expect(
-          promisify(execFile)(process.execPath, args, {
-            cwd: image,
-            env: { PATH: process.env.PATH, NODE_ENV: "test" } as NodeJS.ProcessEnv,
-          }),
-        ).rejects.toThrow(/^✗ .+remedy: /m);
+    const tools = ["backup", "restore", "repl"];
+    for (const args of [
+      ...tools.map((tool) => [`scripts/${tool}.ts`]),
+      ...[...tools, "bindings"].map((tool) => ["scripts/residents", tool]),
+    ])
+      await expect(
+        promisify(execFile)(process.execPath, args, {
+          cwd: image,
+          env: { PATH: process.env.PATH, NODE_ENV: "test" } as NodeJS.ProcessEnv,
+        }),
+      ).rejects.toThrow(/^✗ .+remedy: /m);
   });
 });

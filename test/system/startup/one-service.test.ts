@@ -40,7 +40,7 @@ const { start, service, run } = await setUp(async (defer) => {
   };
   const inspectorPort = await claimRandomPort();
   const service = run(
-    ["scripts/service.ts", "tickets", `--inspect=${inspectorPort}`],
+    ["cli/commands/service.ts", "tickets", `--inspect=${inspectorPort}`],
     {
       LOG_LEVEL: "debug",
       LOOP_GUARD_MS: String(GUARD_MS),
@@ -110,7 +110,7 @@ it("a rejected login names the server and the user", async () => {
 });
 
 it("`npm run service` warns if the start runs the same service, and ends with its REPL", async () => {
-  const second = run(["scripts/service.ts", "search", "--repl"]);
+  const second = run(["cli/commands/service.ts", "search", "--repl"]);
   await second.said("npm start -- --without search");
   await second.said("residents $", START_MS);
   second.child.stdin.write("exit\n");
@@ -118,7 +118,7 @@ it("`npm run service` warns if the start runs the same service, and ends with it
 });
 
 it("ending a second `npm run service` leaves the first one's node of the same service running", async () => {
-  const second = run(["scripts/service.ts", "tickets", "--repl"]);
+  const second = run(["cli/commands/service.ts", "tickets", "--repl"]);
   await second.said("residents $", START_MS);
   second.child.stdin.write("exit\n");
   expect(await second.exited(60_000)).toBe(0);
@@ -129,5 +129,5 @@ it.each([
   [[], "No service is named"],
   [["tikets"], "names tikets, which does not exist"],
 ])("`npm run service` rejects the arguments %j", async (args, message) => {
-  await run(["scripts/service.ts", ...args]).said(message);
+  await run(["cli/commands/service.ts", ...args]).said(message);
 });

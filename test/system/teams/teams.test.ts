@@ -348,11 +348,11 @@ describe("npm run team", () => {
     const DATA_DIR = mkdtempSync(join(tmpdir(), "residents-team-"));
     afterTest(() => rmSync(DATA_DIR, { recursive: true }));
     const { AMQP_URL: amqpUrl, MONGO_URL: mongoUrl, DB_PREFIX: vhost } = world.env;
-    // Starts a fake supervisor. A supervisor is recognised by `scripts/start.ts` on its command line.
+    // Starts a fake supervisor. A supervisor is recognised by `cli/commands/start.ts` on its command line.
     const supervisor = spawn(process.execPath, [
       "-e",
       "process.stdin.resume()",
-      "scripts/start.ts",
+      "cli/commands/start.ts",
     ]);
     afterTest(() => supervisor.kill());
     const running = {

@@ -30,7 +30,7 @@ describe("locking the data directory", () => {
     const dir = newDir();
     writeFileSync(
       join(dir, "supervisor.pid"),
-      String(await spawnIdleProcess(afterTest, "scripts/start.ts")),
+      String(await spawnIdleProcess(afterTest, "cli/commands/start.ts")),
     );
     await expect(claimDataDir(dir)).rejects.toThrow(
       /It is already running: pid \d+, still starting; remedy/,
@@ -71,7 +71,7 @@ describe("locking the data directory", () => {
   itOnLinux(
     "succeeds if the recorded pid now belongs to a thread, or to a supervisor from another boot",
     async () => {
-      const pid = await spawnIdleProcess(afterTest, "scripts/start.ts");
+      const pid = await spawnIdleProcess(afterTest, "cli/commands/start.ts");
       const thread = readdirSync(`/proc/${pid}/task`).find((id) => id !== String(pid));
       for (const files of [{ pid: thread }, { pid, id: `${pid}-00000000-1` }]) {
         const dir = newDir();

@@ -70,6 +70,7 @@ describe("the settings of a bare moleculer-runner", () => {
     writeFileSync(join(root, ".env"), "DATA_DIR=data\nNODE_ID=app\nLOG_LEVEL=warn\n");
     const runFile = {
       ...urls,
+      optionalServices: [],
       nodeSettings: { PORT: "3001" },
       pids: { supervisor },
       ...fields,
@@ -83,6 +84,7 @@ describe("the settings of a bare moleculer-runner", () => {
       MONGO_URL: "mongodb://m",
       AMQP_URL: "amqp://a",
       TRANSPORTER_URL: "amqp://t",
+      OPTIONAL_SERVICES: "none",
       DATA_DIR: "data",
       LOG_LEVEL: "debug",
       PORT: "3001",

@@ -42,7 +42,7 @@ function checkUnverified(
 ): void {
   if (user?.email !== email) throw new VerificationTokenError();
   if (user.emailVerifiedAt) throw new AlreadyVerifiedError();
-  // Rejects the token if a node of an earlier release has since stored the password of another registration.
+  // Rejects the token if a release up to 1.7.0 has stored the password of a later registration.
   if ((user.registrationId ?? "") !== registrationId) throw new VerificationTokenError();
 }
 

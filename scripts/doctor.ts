@@ -1,1 +1,0 @@
-import "../cli/commands/doctor.ts";

@@ -1,1 +1,0 @@
-import "../cli/commands/service.ts";
