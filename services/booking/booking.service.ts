@@ -9,6 +9,7 @@ import { onPayment } from "./handlers/on-payment.ts";
 import { onResidentUnverified } from "./handlers/on-resident-unverified.ts";
 import { onSaga } from "./handlers/on-saga.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
+import { setDefaults } from "./migrations/set-defaults.ts";
 import { BOOKINGS, ensureIndexes } from "./repository.ts";
 import { cancelAffectedJob } from "./resources/cancel-affected.ts";
 import { timeZoneChangeJob } from "./resources/time-zone.ts";
@@ -17,6 +18,7 @@ import { expireEntryJob, offerJob } from "./waiting/offers.ts";
 export default domain(booking, {
   reads: BOOKINGS,
   indexes: ensureIndexes,
+  migrations: [setDefaults],
   deps: createDeps,
   jobs: [bookingTimerJob, cancelAffectedJob, offerJob, expireEntryJob, timeZoneChangeJob],
   actions,

@@ -147,7 +147,7 @@ export const BookingContestedError = conflict(
 export const QuotaReachedError = conflict(
   "QUOTA_REACHED",
   (quota: number, week: string, quotaPer: BookableResourceDoc["quotaPer"]) =>
-    `The weekly quota of ${quota} per ${quotaPer ?? "resident"} is used up for ${week}.`,
+    `The weekly quota of ${quota} per ${quotaPer} is used up for ${week}.`,
 );
 export const ResourceInactiveError = conflict(
   "RESOURCE_INACTIVE",

@@ -36,9 +36,6 @@ export interface NotificationDoc {
    * e-mail, SMS and push they are deleted after sending.
    */
   variables?: object;
-  /** Only notifications of earlier releases store a rendered `title` and `body` instead of `variables`. */
-  title?: string;
-  body?: string;
   subject?: NotificationSubject | null;
   /**
    * The id of another user whose name or text is in `variables`. The name and text are erased if that user deletes
@@ -126,7 +123,7 @@ export const viewNotification =
   (doc: NotificationDoc) => {
     const { title, body } = doc.variables
       ? render(doc.template, "in_app", doc.variables as never, locale, timeZone)
-      : { title: doc.title ?? "", body: doc.body ?? "" };
+      : { title: "", body: "" };
     return {
       id: doc._id,
       type: TEMPLATES[doc.template].topic,

@@ -39,21 +39,21 @@ import { mailInvitation } from "./letters/invitation.ts";
 import { mailInvoice } from "./letters/invoice.ts";
 import { blankMessages } from "./migrations/blank-messages.ts";
 import { lowerRoleIds } from "./migrations/lower-role-ids.ts";
+import { scheduleMissedWithdrawals } from "./migrations/missed-withdrawals.ts";
 import { upgradeAuthors } from "./migrations/upgrade-authors.ts";
 import { broadcastChunk } from "./planning/broadcast.ts";
 import { createBatchHandlers } from "./planning/notifying-handlers.ts";
 import { ensureIndexes, NOTIFICATIONS } from "./repository.ts";
 import { repeatHidingJob } from "./withdrawal/hidden-content.ts";
-import { scheduleMissedWithdrawals, withdrawUnreadable } from "./withdrawal/withdraw.ts";
+import { withdrawUnreadable } from "./withdrawal/withdraw.ts";
 
 export default domain(notifications, {
   reads: NOTIFICATIONS,
   indexes: (db, { env }) => ensureIndexes(db, env.NOTIFICATION_RETENTION_DAYS),
-  migrations: [lowerRoleIds, upgradeAuthors, blankMessages],
+  migrations: [lowerRoleIds, upgradeAuthors, blankMessages, scheduleMissedWithdrawals],
   async prepare(backbone) {
     await loadFirm(backbone.env);
     await sampleFailures(backbone);
-    await scheduleMissedWithdrawals(backbone);
   },
   deps: createDeps,
   close: closeDeps,

@@ -52,7 +52,7 @@ export function publishBuildingEvent(
 }
 
 const buildUnitPayload = (
-  { _id, buildingId, name, floor, share = null, version }: UnitDoc,
+  { _id, buildingId, name, floor, share, version }: UnitDoc,
   actorId: string,
 ) => ({
   unitId: _id,

@@ -57,8 +57,8 @@ export interface UnitDoc extends ResourceDoc {
   /** The normalised name, which ignores differences such as case and spacing. It is unique within the building. */
   nameKey: string;
   floor: number | null;
-  /** The unit's part of the building's costs, such as 250 of 1,000. Units from earlier releases don't have the field. */
-  share?: number | null;
+  /** The unit's part of the building's costs, such as 250 of 1,000. */
+  share: number | null;
   /**
    * The factor by which an import multiplied the share to make it a whole number, such as 100 for 85.32. If absent, the
    * factor is 1.
@@ -145,15 +145,12 @@ export interface ResidencyDoc extends ResourceDoc {
   method: VerificationMethod | null;
   reason: string | null;
   /**
-   * The first day in the unit, as an ISO date (`to` is the last day). Residencies from earlier releases don't have
-   * these fields.
+   * The first day in the unit, as an ISO date (`to` is the last day). A residency without dates may lack these
+   * fields.
    */
   from?: string | null;
   to?: string | null;
-  /**
-   * When the residency got the status `verified`. Residencies from earlier releases may be verified without having the
-   * field.
-   */
+  /** When the residency got the status `verified`. Every residency with that status has the field. */
   verifiedAt?: Date;
   /**
    * True if this residency has ended only technically, and the person still owns or rents the unit. This has two
@@ -310,7 +307,6 @@ export const viewUnit = viewOf(UnitSchema, (doc: UnitDoc) => ({
   staircase: doc.staircase ?? null,
   firstDay: doc.firstDay ?? null,
   lastDay: findLastDay(doc),
-  share: doc.share ?? null,
   retiredAt: doc.retiredAt?.toISOString() ?? null,
 }));
 export const viewResidency = viewOf(

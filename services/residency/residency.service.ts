@@ -9,13 +9,14 @@ import {
   deleteDocumentFileJob,
   extractTextJob,
   REVISIONS,
-  reextractOutdatedTexts,
-  reextractTextJob,
 } from "./documents/store.ts";
 import { onEmailVerified } from "./handlers/on-email-verified.ts";
 import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { ensureContactIds } from "./migrations/contact-ids.ts";
+import { reextractOutdatedTexts, reextractTextJob } from "./migrations/paragraphs.ts";
+import { ensureShares } from "./migrations/shares.ts";
+import { ensureVerifiedAt } from "./migrations/verified-at.ts";
 import { ensureSearchWords } from "./migrations/search-words.ts";
 import { ensureUnitNames } from "./migrations/unit-names.ts";
 import { ensureIndexes, RESIDENCIES } from "./repository.ts";
@@ -30,7 +31,7 @@ export default domain(residency, {
     await ensureUnitNameIndex(db);
   },
   deps: createDeps,
-  migrations: [ensureUnitNames, ensureContactIds, ensureSearchWords],
+  migrations: [ensureUnitNames, ensureContactIds, ensureSearchWords, ensureShares, ensureVerifiedAt],
   async prepare(backbone) {
     await deleteOrphanedFiles(
       backbone.database("residency"),

@@ -18,18 +18,11 @@ export const detectDangers = ({
   recogniseDangers(`${title}\n${description}`);
 
 /**
- * Returns the ticket's primary danger, which alerts and safety advice refer to. Returns undefined if the ticket has
- * never had a danger.
- */
-export const getPrimaryDanger = (ticket: TicketDoc): Danger | undefined =>
-  ticket.toldDanger ?? ticket.dangers?.[0];
-
-/**
  * Returns the danger to alert the staff to. Returns undefined if there is none, or if the alarm was suppressed because
  * the reporter had reached their daily limit of alarms.
  */
 export const findAlarmDanger = (ticket: TicketDoc): Danger | undefined =>
-  ticket.isAlarmWithheld ? undefined : getPrimaryDanger(ticket);
+  ticket.isAlarmWithheld ? undefined : ticket.toldDanger;
 
 /**
  * Returns the ticket fields for these detected dangers: all kinds so far (`dangers`), and the one that alerts name
@@ -131,7 +124,7 @@ export function canAiRaiseAlarm(ticket: TicketDoc, writtenAt: Date): boolean {
  */
 export const findActiveDanger = (ticket: TicketDoc): Danger | undefined =>
   ticket.priority === "urgent" && !DONE_STATUSES.includes(ticket.status)
-    ? getPrimaryDanger(ticket)
+    ? ticket.toldDanger
     : undefined;
 
 export const hasOwnDanger = (ticket: TicketDoc): boolean =>

@@ -51,7 +51,7 @@ export interface TicketDoc extends ResourceDoc {
   dangers?: Danger[];
   /**
    * The ticket's primary danger, which alerts and safety advice refer to. It is `other` if the kind of danger is
-   * uncertain. If it is absent, the first entry of `dangers` is used.
+   * uncertain. It is absent if the ticket has never had a danger.
    */
   toldDanger?: Danger;
   /** When the current danger was reported. If it is absent, the danger was reported when the ticket was created. */
@@ -79,11 +79,8 @@ export interface TicketDoc extends ResourceDoc {
   deniedDangers?: Danger[] | null;
   /** When staff last set the ticket's priority. */
   prioritisedAt?: Date;
-  /**
-   * How the ticket was reported, such as by phone. It is absent in tickets from earlier releases, which all came from
-   * the app.
-   */
-  source?: Source;
+  /** How the ticket was reported, such as by phone. */
+  source: Source;
   /** The member of staff who created the ticket on behalf of a resident. */
   recordedById?: string | null;
   caller?: Caller | null;
@@ -149,14 +146,9 @@ export interface TicketDoc extends ResourceDoc {
   awaitingIds?: string[];
 }
 
-/**
- * Returns the ids of the tickets whose reporters wait for an answer, among this ticket and its duplicates. A mark that
- * an earlier release has set does not say who waits, so it counts for the ticket's own reporter.
- */
-export function listAwaitingIds({ _id, awaitsReply, awaitingIds }: TicketDoc): string[] {
-  if (!awaitsReply) return [];
-  return awaitingIds?.length ? awaitingIds : [_id];
-}
+/** Returns the ids of the tickets whose reporters wait for an answer, among this ticket and its duplicates. */
+export const listAwaitingIds = ({ awaitsReply, awaitingIds = [] }: TicketDoc): string[] =>
+  awaitsReply ? awaitingIds : [];
 
 export const buildReplyMark = (
   awaitingIds: readonly string[],
@@ -414,7 +406,7 @@ function applyStatusChange(
     ...(cancelVisit && { visitAt: null }),
     ...(DONE_STATUSES.includes(to) && { awaitsReply: false, visitAt: null }),
     ...(isReopening &&
-      (ticket.toldDanger ?? ticket.dangers) && {
+      ticket.toldDanger && {
         dangerAt: now,
         isReopenedWithoutAlarm: true,
       }),

@@ -27,7 +27,7 @@ export const counters = declareCollection<CounterDoc>("counters");
 interface CounterDoc {
   _id: string;
   value: number;
-  /** The number of the last ticket that `earlier-recordings.ts` has checked. */
+  /** The number of the last ticket that `migrations/recordings.ts` has checked. */
   checked?: number;
 }
 

@@ -7,9 +7,9 @@ import { ATTACHMENTS } from "./attachments.ts";
 import { tickets } from "./contract.ts";
 import { DailyLimit } from "./daily-limit.ts";
 import { ensureViewIndexes } from "./desk/views.ts";
-import { backfillJobStates, scheduleJobStateBackfill } from "./earlier-jobs.ts";
-import { checkEarlierMoveOuts, scheduleMoveOutCheck } from "./earlier-move-outs.ts";
-import { checkEarlierRecordings, scheduleRecordingCheck } from "./earlier-recordings.ts";
+import { backfillJobStates, scheduleJobStateBackfill } from "./migrations/job-states.ts";
+import { checkEarlierMoveOuts, scheduleMoveOutCheck } from "./migrations/move-outs.ts";
+import { checkEarlierRecordings, scheduleRecordingCheck } from "./migrations/recordings.ts";
 import { onAi } from "./handlers/on-ai.ts";
 import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
 import { onDangerFound } from "./handlers/on-danger-found.ts";
@@ -21,6 +21,7 @@ import { recalculateTickets } from "./hours/recalculate.ts";
 import { ensureIncidentIndexes } from "./incidents/incident.ts";
 import { ensureIndexes } from "./indexes.ts";
 import { eraseCallersOfDeletedReporters } from "./migrations/erase-callers.ts";
+import { completeTickets } from "./migrations/complete-tickets.ts";
 import { upgradeDesk } from "./migrations/upgrade-desk.ts";
 import { backfillAwaitsReply } from "./migrations/upgrade-reply-marks.ts";
 import { upgradeTickets } from "./migrations/upgrade-tickets.ts";
@@ -49,6 +50,10 @@ export default domain(tickets, {
     upgradeDesk,
     backfillAwaitsReply,
     eraseCallersOfDeletedReporters,
+    completeTickets,
+    scheduleJobStateBackfill,
+    scheduleMoveOutCheck,
+    scheduleRecordingCheck,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(
@@ -56,9 +61,6 @@ export default domain(tickets, {
       ATTACHMENTS,
       backbone.clock(),
     );
-    await scheduleJobStateBackfill(backbone);
-    await scheduleMoveOutCheck(backbone);
-    await scheduleRecordingCheck(backbone);
     await scheduleRetiredBuildings(backbone);
   },
   deps: ({ backbone }) => ({

@@ -26,7 +26,6 @@ const viewWholeTicket = viewOf(
     buildingName: names.place(ticket.buildingId),
     unitName: names.place(ticket.unitId),
     reporterName: names.person(ticket.reporterId),
-    source: ticket.source ?? "app",
     reasonText: translateReason(ticket.reason, names.locale),
     recordedById: ticket.recordedById ?? null,
     recordedByName: ticket.recordedById ? names.person(ticket.recordedById) : null,
@@ -46,11 +45,7 @@ const viewWholeTicket = viewOf(
         breachedAt: breachedAt?.toISOString() ?? null,
       };
     }),
-    // A finished ticket shows no visit, even if one is stored. A node of an earlier release may have ended the ticket
-    // without removing the visit.
-    visitAt: DONE_STATUSES.includes(ticket.status)
-      ? null
-      : (ticket.visitAt?.toISOString() ?? null),
+    visitAt: ticket.visitAt?.toISOString() ?? null,
     jobId: chooseWork([ticket, ...duplicates])?.jobId ?? null,
     mergedInto: ticket.mergedInto ?? null,
     incident: ticket.incident ?? null,

@@ -1,5 +1,5 @@
 /** Tests that the demo data of `npm start`, with its history, is created correctly despite crashes and lost responses. */
-import { mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, jest } from "@jest/globals";

@@ -131,7 +131,4 @@ function checkHours(
   });
 }
 
-export const viewResource = viewOf(ResourceSchema, (doc: BookableResourceDoc) => ({
-  // Resources that an earlier release created lack `quotaPer`, so they get the default.
-  quotaPer: doc.quotaPer ?? DEFAULT_RULES.quotaPer,
-}));
+export const viewResource = viewOf(ResourceSchema);

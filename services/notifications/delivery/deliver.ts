@@ -42,11 +42,6 @@ export interface DeliverData {
   since?: Date;
   /** How often the message has been sent again because the provider accepted it, but later reported a failure. */
   resent?: number;
-  /**
-   * The template's variables. Only jobs of earlier releases have them here, because those releases did not store them
-   * in the notification.
-   */
-  variables?: object;
 }
 
 export type DeliverTools = JobTools<"notifications">;
@@ -137,8 +132,7 @@ async function attemptDelivery(
   // The variables are undefined if the notification is no longer needed, for example because the address is already
   // verified.
   const variables = await (fetchAccountVariables(doc, person, tools) ??
-    doc.variables ??
-    data.variables);
+    doc.variables);
   const message = await buildMessage(tools, doc, person, variables);
   if (!message) return { ids, outcome: { status: "dropped" } };
   const firstDueAt = data.since ?? doc.createdAt;

@@ -2,16 +2,15 @@
  * The job that runs after a user has lost a right. It withdraws the notifications about things that their recipient may
  * no longer read.
  */
-import { type Backbone, type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
+import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { later, newId } from "#backbone/basics";
 import { isInfrastructureFailure, SECOND_ERASURE_DELAY_MS } from "#backbone/support";
-import { residents, roles } from "../directory/directory.ts";
 import type { NotificationDoc, NotificationSubject } from "../model.ts";
 import { deliveries, notifications, people } from "../repository.ts";
 import { createAccessCheck } from "./subject-access.ts";
 
 const WITHDRAW_JOB_KIND = "withdraw";
-/** The number of notifications, or of users, that one transaction handles. */
+/** The number of notifications that one transaction handles. */
 const BATCH_SIZE = 100;
 
 /** Selects the notifications to check: those of one user, those about one subject, or a single notification. */
@@ -104,7 +103,7 @@ async function withdraw(
   );
   await collection.updateMany(
     { _id: ids },
-    { $set: { blank: true }, $unset: { variables: 1, title: 1, body: 1, reached: 1 } },
+    { $set: { blank: true }, $unset: { variables: 1, reached: 1 } },
   );
   const storedDeliveries = deliveries(tx);
   await storedDeliveries.deleteMany({ notificationId: ids });
@@ -114,30 +113,5 @@ async function withdraw(
     await storedDeliveries.deleteMany({
       userId: { $in: userIds },
       notificationId: /^digest-/,
-    });
-}
-
-/**
- * Schedules jobs that hide notifications from users who lost access while an earlier release was running. Marketplace
- * providers are checked too, because earlier releases notified them as if they were residents. This runs at startup and
- * not as a migration, because migrations can't schedule jobs.
- */
-export async function scheduleMissedWithdrawals(backbone: Backbone): Promise<void> {
-  const cause = { correlationId: newId(), actorId: "system:notifications" };
-  const store = backbone.store("notifications", cause);
-  const { db } = store;
-  const candidateIds = await Promise.all([
-    roles(db).distinct("userId", { $or: [{ held: false }, { role: "provider" }] }),
-    residents(db).distinct("userId", { verified: false, pending: { $ne: true } }),
-  ]);
-  const uncheckedIds = await people(db).distinct("_id", {
-    _id: { $in: candidateIds.flat() },
-    deleted: false,
-    hasLostRights: { $exists: false },
-  });
-  for (let offset = 0; offset < uncheckedIds.length; offset += BATCH_SIZE)
-    await store.inTransaction(async (tx) => {
-      for (const userId of uncheckedIds.slice(offset, offset + BATCH_SIZE))
-        await scheduleAccessChecks(tx, { userId });
     });
 }

@@ -3,7 +3,6 @@
  * contact needs no user account.
  */
 
-import { v5 } from "uuid";
 import { UUID } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { ContactExistsError } from "../errors.ts";
@@ -32,8 +31,8 @@ export interface ContactFields {
 export interface ContactDoc extends ContactFields {
   /** The unit's id plus the person's e-mail address or name, so that a person is listed only once in a unit. */
   _id: string;
-  /** The id under which the API shows this contact. Contacts from earlier releases get it from a migration at startup. */
-  id?: string;
+  /** The id under which the API shows this contact. */
+  id: string;
   buildingId: string;
   unitId: string;
   /** The user who has joined the unit as this contact, or null if nobody has. */
@@ -108,8 +107,8 @@ export const getRecordId = ({
  * sellers.
  */
 export const listRecordIds = (contact: ContactDoc): string[] =>
-  [contact, ...(contact.predecessors ?? [])].flatMap(
-    ({ recordId = contact.id }) => recordId ?? [],
+  [contact, ...(contact.predecessors ?? [])].map(
+    ({ recordId = contact.id }) => recordId,
   );
 
 export interface FormerLogin {
@@ -129,11 +128,6 @@ export { contactKey } from "./contact-key.ts";
 
 export const CONTACT_KEY_PATTERN = new RegExp(`^${UUID}/.+$`);
 
-/** An arbitrary but fixed namespace for the UUIDs (version 5) that are derived from contact keys. */
-const NAMESPACE = "0193a1f0-5d1c-7000-8000-6c6973740001";
-/** Derives a stable public id from the `_id`, for contacts that have no stored id yet. */
-export const deriveContactId = (key: string): string => v5(key, NAMESPACE);
-
 /**
  * Matches the contacts whose e-mail address is approved, so that a user with that address can join the unit. The
  * approval ends (`vouchedBy` becomes null) when the manager who entered the address loses the role.
@@ -149,7 +143,7 @@ export const viewContact = (
   doc: ContactDoc,
   { unitName }: Pick<PlaceNames, "unitName">,
 ) => ({
-  id: doc.id ?? deriveContactId(doc._id),
+  id: doc.id,
   unitId: doc.unitId,
   unitName,
   name: doc.name ?? null,

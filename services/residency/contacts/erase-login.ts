@@ -15,7 +15,7 @@ import {
   saveResidency,
 } from "../repository.ts";
 import { type Account, findMatchingContact } from "../residencies/occupants.ts";
-import { type ContactDoc, deriveContactId } from "./contacts.ts";
+import type { ContactDoc } from "./contacts.ts";
 import { buildPayerRecord, isCurrentPayer, toPayerRecord } from "./payer-records.ts";
 
 type ResidencyTx = Tx<"residency">;
@@ -28,12 +28,7 @@ const JOB_KIND = "erase-login";
 const WAIT_FOR_NAME_MS = 10 * MINUTE_MS;
 
 async function savePayerRecord(tx: ResidencyTx, payerContact: ContactDoc): Promise<void> {
-  const {
-    buildingId,
-    unitId,
-    id: contactId = deriveContactId(payerContact._id),
-    formerLogin,
-  } = payerContact;
+  const { buildingId, unitId, id: contactId, formerLogin } = payerContact;
   const sameKeyContact = await contacts(tx).findOne({ _id: payerContact._id });
   await contacts(tx).insertOne(
     sameKeyContact

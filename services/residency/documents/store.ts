@@ -3,9 +3,8 @@
  * slow work happens outside transactions.
  */
 import { buffer } from "node:stream/consumers";
-import { isDeepStrictEqual } from "node:util";
 import type { Db } from "mongodb";
-import { type Backbone, type JobKind, type Tx, untilDone } from "#backbone";
+import { type JobKind, type Tx, untilDone } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { extractPdfText } from "#shared/documents/extract-pdf-text";
@@ -65,7 +64,7 @@ export const loadFileLinks = async (db: Db, now: Date) =>
 
 const EXTRACT_TEXT_JOB = "document-text";
 const DELETE_FILE_JOB = "document-drop";
-interface FileJobData {
+export interface FileJobData {
   documentId: string;
   fileId: string;
 }
@@ -78,7 +77,7 @@ export const buildExtractJob = (data: FileJobData) => ({
 export const buildDeleteJobs = (fileIds: readonly string[]) =>
   fileIds.map((fileId) => ({ kind: DELETE_FILE_JOB, key: fileId, data: { fileId } }));
 
-async function extractChunks(db: Db, fileId: string, bytes: number): Promise<string[]> {
+export async function extractChunks(db: Db, fileId: string, bytes: number): Promise<string[]> {
   const content = await buffer(openFile(db, fileId, { start: 0, end: bytes }));
   return splitIntoChunks(await extractPdfText(content, { maxLength: MAX_TEXT_LENGTH }));
 }
@@ -108,60 +107,6 @@ export const extractTextJob: JobKind<"residency", FileJobData> = {
       await saveDocument(tx, after);
       if (textChunks.length > 0)
         publishDocumentChange(tx, "document.text_found", after, before);
-    };
-  },
-  ...untilDone,
-};
-
-const REEXTRACT_JOB = "document-paragraphs";
-
-/**
- * Schedules a new text extraction for the next document whose text is in the outdated format. Only one document is
- * scheduled at a time, so that a large archive doesn't delay other jobs.
- */
-async function scheduleNextReextraction(
-  tx: Tx<"residency">,
-  afterId = "",
-): Promise<void> {
-  const next = await documents(tx).findOne(
-    { _id: { $gt: afterId }, text: "found", hasParagraphs: { $exists: false } },
-    { sort: { _id: 1 }, projection: { file: 1 } },
-  );
-  if (!next) return;
-  const data = { documentId: next._id, fileId: next.file.id };
-  await tx.schedule({ kind: REEXTRACT_JOB, key: data.fileId, data });
-}
-
-/**
- * Starts extracting again the document texts that an earlier release stored line by line instead of in paragraphs. It
- * runs at every startup, because during a rolling upgrade old nodes keep storing texts in the old format.
- */
-export const reextractOutdatedTexts = (backbone: Backbone): Promise<void> =>
-  backbone
-    .store("residency", { actorId: "system:residency" })
-    .inTransaction((tx) => scheduleNextReextraction(tx));
-
-/**
- * The job that extracts a document's text again, as paragraphs instead of printed lines. It keeps `updatedAt`, because
- * the document has not changed for its readers.
- */
-export const reextractTextJob: JobKind<"residency", FileJobData> = {
-  kind: REEXTRACT_JOB,
-  async run({ data: { documentId, fileId } }, { store: { db } }) {
-    const revision = await revisions(db).findOne({ _id: fileId });
-    const textChunks = revision ? await extractChunks(db, fileId, revision.bytes) : [];
-    return async (tx) => {
-      await scheduleNextReextraction(tx, documentId);
-      const before = await documents(tx).findOne({ _id: documentId });
-      // An empty result can mean that the extraction timed out. The old text is then kept, and the next startup tries
-      // again.
-      if (before?.file.id !== fileId || textChunks.length === 0) return;
-      const isSame = isDeepStrictEqual(textChunks, before.pieces);
-      const after = isSame
-        ? before
-        : applyChanges(before, { pieces: textChunks }, before.updatedAt);
-      await saveDocument(tx, { ...after, hasParagraphs: true });
-      if (!isSame) publishDocumentChange(tx, "document.text_found", after, before);
     };
   },
   ...untilDone,

@@ -2,8 +2,11 @@
 import type { Db } from "mongodb";
 import type { Logger } from "#backbone";
 import { upgradeDocuments } from "#backbone/support";
-import { deriveContactId } from "../contacts/contacts.ts";
+import { v5 } from "uuid";
 import { contacts } from "../repository.ts";
+
+/** An arbitrary but fixed namespace for the UUIDs that are derived from the contacts' keys. */
+const NAMESPACE = "0193a1f0-5d1c-7000-8000-6c6973740001";
 
 export function ensureContactIds(db: Db, logger: Pick<Logger, "info">): Promise<void> {
   const collection = contacts(db);
@@ -15,7 +18,7 @@ export function ensureContactIds(db: Db, logger: Pick<Logger, "info">): Promise<
         batch.map(({ _id }) => ({
           updateOne: {
             filter: { _id, ...missingIdFilter },
-            update: { $set: { id: deriveContactId(_id) } },
+            update: { $set: { id: v5(_id, NAMESPACE) } },
           },
         })),
         { ordered: false },

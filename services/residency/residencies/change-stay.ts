@@ -17,7 +17,6 @@ import { closeNow, loadForDecision, loadUnit } from "./decide.ts";
 import {
   checkDayOrder,
   checkStay,
-  getVerifiedAt,
   hasBegun,
   hasEnded,
   type Stay,
@@ -186,13 +185,7 @@ export async function changeStay(
   if (nextStatuses.length === 0)
     throw new IllegalResidencyStepError(residency.status, residency.status, nextStatuses);
   const timeZone = await loadTimeZone(tx, residency);
-  const updatedResidency: ResidencyDoc = revise(residency, tx.now, {
-    ...changes,
-    ...(residency.status === "verified" && {
-      verifiedAt: getVerifiedAt(residency, timeZone),
-    }),
-    actorId,
-  });
+  const updatedResidency: ResidencyDoc = revise(residency, tx.now, { ...changes, actorId });
   const stay = { from: updatedResidency.from ?? null, to: updatedResidency.to ?? null };
   checkStay(stay, timeZone, tx.now);
   if (residency.status === "verified" && !hasBegun(stay, timeZone, tx.now))

@@ -181,7 +181,7 @@ export function mergeOccupants(
       since: getAddedAt(contact).toISOString(),
       until: contact.removedAt?.toISOString() ?? null,
     };
-    return { id: contact.id ?? contact._id, occupant };
+    return { id: contact.id, occupant };
   });
   // Sorts people by the time when they were added, and then by id. Contacts from one import share the same time, so
   // their ascending ids keep them in the file's order.

@@ -2,7 +2,6 @@
 import { DateTime } from "luxon";
 import { startOfDayAfter } from "#shared/business-time";
 import { StayEmptyError, StayOverError } from "../errors.ts";
-import type { ResidencyDoc } from "../model.ts";
 
 /** The first and last day of a person in a unit, as ISO dates. Both days are included. */
 export interface Stay {
@@ -45,17 +44,4 @@ export function checkDayOrder({ from, to }: Stay): void {
 export function checkStay(stay: Stay, timeZone: string, now: Date): void {
   checkDayOrder(stay);
   if (hasEnded(stay, timeZone, now)) throw new StayOverError();
-}
-
-/**
- * Returns when the residency was verified. Residencies from earlier releases have no `verifiedAt`, so the time is
- * estimated. If the document was updated at most once (`version` 1 or 2), its last write was the verification.
- * Otherwise the estimate is its creation time or its first day, whichever is later.
- */
-export function getVerifiedAt(residency: ResidencyDoc, timeZone: string): Date {
-  const { verifiedAt, version, createdAt, updatedAt, from } = residency;
-  if (verifiedAt) return verifiedAt;
-  if (version <= 2) return updatedAt;
-  const start = from ? startOfDay(from, timeZone) : createdAt;
-  return new Date(Math.max(start.getTime(), createdAt.getTime()));
 }

@@ -1,4 +1,3 @@
-import { deriveContactId } from "../contacts/contacts.ts";
 import type { Occupant } from "../spreadsheets/export-rows.ts";
 
 export const JOINED_STATUS_FILTER = { $in: ["verified" as const, "upcoming" as const] };
@@ -13,7 +12,7 @@ export function viewPerson(person: Occupant, today: string) {
   const { entry, residency, row } = person;
   return {
     status: computeStatus(person, today),
-    contactId: entry ? (entry.id ?? deriveContactId(entry._id)) : null,
+    contactId: entry?.id ?? null,
     residencyId: residency?._id ?? null,
     userId: residency?.userId ?? null,
     name: row.name ?? null,

@@ -43,7 +43,7 @@ function askAboutPredecessor(contact: ContactDoc): Draft[] {
       unitId: contact.unitId,
       name: contact.name ?? contact.email ?? "",
       formerName: predecessor.name,
-      contactId: contact.id ?? null,
+      contactId: contact.id,
       hasJoined: contact.userId !== null,
     },
   ];

@@ -36,7 +36,7 @@ export function buildExportRows({
   const residentsByUnit = Map.groupBy(residents, ({ unitId }) => unitId);
   return units
     .toSorted((a, b) => nameCollator.compare(a.name, b.name))
-    .flatMap(({ _id, name, floor, share = null, staircase }): ExportRow[] => {
+    .flatMap(({ _id, name, floor, share, staircase }): ExportRow[] => {
       const people = mergePeople(
         contactsByUnit.get(_id) ?? [],
         residentsByUnit.get(_id) ?? [],

@@ -58,6 +58,6 @@ export async function loadFormerPeople(
     ...formerResidents,
     ...archivedContacts
       .filter(({ name, to }) => name && to && to < today)
-      .map((contact) => toKnownPerson(contact.id ?? contact._id, contact)),
+      .map((contact) => toKnownPerson(contact.id, contact)),
   ];
 }

@@ -74,7 +74,7 @@ export const appendUseChange = (
  * of an earlier release has then changed the share without updating the history.
  */
 export const getShareHistory = ({
-  share = null,
+  share,
   shareHistory,
 }: UnitDoc): History<number | null> =>
   shareHistory && getLatestValue(shareHistory) === share
@@ -90,8 +90,8 @@ export function changeShare(
   newShare: number | null | undefined,
   from: string | undefined,
   now: Date,
-): Pick<UnitDoc, "share" | "shareHistory"> {
-  if (newShare === undefined || (!from && newShare === (unit.share ?? null))) return {};
+): Partial<Pick<UnitDoc, "share" | "shareHistory">> {
+  if (newShare === undefined || (!from && newShare === unit.share)) return {};
   const history = getShareHistory(unit);
   const isRecorded = history.changes.some(
     (change) => change.from === from && change.value === newShare,

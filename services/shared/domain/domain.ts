@@ -97,7 +97,9 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
       const { backbone } = broker;
       const db = backbone.database(service);
       await startStep(broker, () => parts.indexes?.(db, backbone));
-      if (migrations.length > 0) this.migrations = new Migrations(db, migrations, logger);
+      const store = backbone.store(service, { actorId: `system:${service}` });
+      const steps = migrations.map((migrate) => () => migrate(db, logger, store));
+      if (steps.length > 0) this.migrations = new Migrations(db, steps, logger);
       const countSharedMigrations = (): number => fewestMigrations(broker, service);
       await startStep(broker, () => this.migrations?.start(countSharedMigrations));
       await startStep(broker, () =>

@@ -4,8 +4,7 @@
  */
 import type { ServiceBroker } from "moleculer";
 import type { Db } from "mongodb";
-import type { AnyJobKind, Backbone, DomainHandler, Logger, PoolOptions } from "#backbone";
-import type { Migration } from "#backbone/support";
+import type { AnyJobKind, Backbone, DomainHandler, Logger, PoolOptions, Store } from "#backbone";
 import type { ActionName, Contract, DepsOf, EventName } from "#shared/contract";
 import type { ActionImplementation } from "./implement.ts";
 
@@ -60,6 +59,16 @@ export type ContractHandlers<C extends Contract> = {
   >;
 };
 
+/**
+ * Converts stored data. It runs more than once, and while nodes serve requests, so it must change only what is still
+ * outdated. If it needs another service, it schedules a job through `store`.
+ */
+export type DomainMigration<S extends string> = (
+  db: Db,
+  logger: Pick<Logger, "info" | "warn">,
+  store: Store<S>,
+) => Promise<void>;
+
 /** The parts that a domain may have in addition to its actions and event handlers. */
 export interface OptionalParts<S extends string> {
   /**
@@ -72,7 +81,7 @@ export interface OptionalParts<S extends string> {
    * The data migrations, which run after `indexes`. Add new migrations only at the end, because a migration's position
    * in the list is its version.
    */
-  migrations?: readonly Migration[];
+  migrations?: readonly DomainMigration<S>[];
   /**
    * Does any other preparation before the service starts. It runs on every node, and is retried after a MongoDB
    * failure, so it must be idempotent.

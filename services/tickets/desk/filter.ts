@@ -39,14 +39,11 @@ function matchEndTime({ endedFrom, endedTo }: DeskFilter): Filter<TicketDoc>[] {
   return endedTo ? [from, { $expr: { $lt: [ENDED_AT, new Date(endedTo)] } }] : [from];
 }
 
-/**
- * Matches the tickets that are open or in progress, are urgent, and report a danger. The danger is normally in
- * `toldDanger` (the one named in alerts), but tickets from earlier releases have only the list `dangers`.
- */
+/** Matches the tickets that are open or in progress, are urgent, and report a danger. */
 const OPEN_DANGER: Filter<TicketDoc> = {
   status: { $in: ACTIVE_STATUSES },
   "desk.rank": PRIORITIES.indexOf("urgent"),
-  $or: [{ toldDanger: { $exists: true } }, { "dangers.0": { $exists: true } }],
+  toldDanger: { $exists: true },
 };
 
 export type ListFilter = DeskFilter & { danger?: boolean; visit?: boolean };

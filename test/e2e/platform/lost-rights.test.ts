@@ -3,10 +3,11 @@
  * them.
  */
 import { describe, expect, it } from "@jest/globals";
+import { migrate } from "../../support/fixtures/migrate.ts";
 import { DAY_MS, newId } from "#backbone/basics";
 import { type Body, type Person, PNG } from "#harness/product";
 import { deleteOrphanedInvitations } from "../../../services/iam/migrations/delete-orphaned-invitations.ts";
-import { scheduleMissedWithdrawals } from "../../../services/notifications/withdrawal/withdraw.ts";
+import { scheduleMissedWithdrawals } from "../../../services/notifications/migrations/missed-withdrawals.ts";
 import { newStaff, openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { Receiver } from "../../support/receiver.ts";
@@ -459,7 +460,7 @@ describe("notifications after losing access", () => {
     await db("notifications")
       .collection("people")
       .updateMany({ _id: dan.id }, { $unset: { hasLostRights: 1 } });
-    await scheduleMissedWithdrawals(broker.backbone);
+    await migrate(broker.backbone, "notifications", scheduleMissedWithdrawals);
     expect(await readEverything(dan)).not.toMatch(/Zebulon|Lawsuit/);
   });
 });

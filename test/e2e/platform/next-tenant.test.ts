@@ -1,5 +1,6 @@
 /** Tests that content addressed to a flat is visible only to the people who lived there at the time. */
 import { describe, expect, it } from "@jest/globals";
+import { ensureVerifiedAt } from "../../../services/residency/migrations/verified-at.ts";
 import { type Body, type Person, PNG } from "#harness/product";
 import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -103,10 +104,9 @@ describe("announcements addressed to a flat", () => {
   });
 
   it("a residency stored by an earlier release without `verifiedAt` follows the same visibility rules", async () => {
-    await world.client
-      .db(`${world.env.DB_PREFIX}_residency`)
-      .collection("residencies")
-      .updateMany({}, { $unset: { verifiedAt: "" } });
+    const db = world.client.db(`${world.env.DB_PREFIX}_residency`);
+    await db.collection("residencies").updateMany({}, { $unset: { verifiedAt: "" } });
+    await ensureVerifiedAt(db);
     const [{ id }] = (await rest.as(next).get("/residencies")).body.items;
     for (const relation of ["owner", "tenant"]) {
       expect(await listIds(next, "/posts")).toEqual([welcome, scene.herPost]);

@@ -3,12 +3,13 @@
  * orders.
  */
 import { describe, expect, it } from "@jest/globals";
+import { migrate } from "../../support/fixtures/migrate.ts";
 import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
 import { buildOfferLines, buildWorkSlot } from "#harness/market";
 import type { Body, Person } from "#harness/product";
 import { markBuildingOrders } from "../../../services/marketplace/migrations/mark-building-orders.ts";
-import { scheduleJobStateBackfill } from "../../../services/tickets/earlier-jobs.ts";
+import { scheduleJobStateBackfill } from "../../../services/tickets/migrations/job-states.ts";
 import { newStaff, openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -374,7 +375,7 @@ describe("orders placed for a building", () => {
       .collection("tickets")
       .updateMany({}, { $unset: { "work.isOpen": 1 } });
     for (const _ of [1, 2]) await markBuildingOrders(db("marketplace"), broker.logger);
-    await scheduleJobStateBackfill(broker.backbone);
+    await migrate(broker.backbone, "tickets", scheduleJobStateBackfill);
     await rest.settled();
 
     const sides = [open, done, `/quotes/${asked.id}`, own].map(

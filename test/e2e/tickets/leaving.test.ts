@@ -1,8 +1,9 @@
 /** Tests what people get of a building's tickets after they have moved out or left the staff, or after its retirement. */
 import { expect, it } from "@jest/globals";
+import { migrate } from "../../support/fixtures/migrate.ts";
 import { DAY_MS, later } from "#backbone/basics";
 import { PNG } from "#harness/product";
-import { scheduleRecordingCheck } from "../../../services/tickets/earlier-recordings.ts";
+import { scheduleRecordingCheck } from "../../../services/tickets/migrations/recordings.ts";
 import { scheduleRetiredBuildings } from "../../../services/tickets/retired-buildings.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { openHouse } from "../../support/ticket-histories/house.ts";
@@ -172,7 +173,7 @@ it.each(["this release", "1.9.0"])(
       await stored
         .collection("tickets")
         .updateMany({}, { $unset: { isForBuilding: "" } });
-      await scheduleRecordingCheck(backbone);
+      await migrate(backbone, "tickets", scheduleRecordingCheck);
     }
     await dismiss(cat);
     await dismiss(cal);

@@ -2,11 +2,12 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { beforeAll, describe, expect, it } from "@jest/globals";
+import { ensureVerifiedAt } from "../../../services/residency/migrations/verified-at.ts";
+import { reextractOutdatedTexts } from "../../../services/residency/migrations/paragraphs.ts";
 import { DAY_MS } from "#backbone/basics";
 import { drawPdf } from "#shared/documents/pdf";
 import {
   documents,
-  reextractOutdatedTexts,
 } from "../../../services/residency/documents/store.ts";
 import schema from "../../../services/residency/residency.service.ts";
 import { newActor, newUser } from "../../support/services/actors.ts";
@@ -40,6 +41,23 @@ it("a request to join a flat is verified immediately if it includes the flat's c
   expect(await residency.published("resident.verified", { userId })).toMatchObject([
     { unitId, method: "code" },
   ]);
+});
+
+it("a migration estimates when a residency was verified, unless that time is stored", async () => {
+  const { id, userId } = await moveIn("A0");
+  const stored = residency.db.collection("residencies");
+  const [createdAt, updatedAt] = [new Date("2020-01-10"), new Date("2020-03-01")];
+  const estimate = async (fields, $unset = { verifiedAt: "" }) => {
+    const $set = { createdAt, updatedAt, ...fields };
+    await stored.updateOne({ _id: id }, { $set, $unset });
+    await ensureVerifiedAt(residency.db);
+    const { homes } = await residency.call("residency.residentSince", { userIds: [userId] });
+    return new Date(homes[0].since);
+  };
+  expect(await estimate({ version: 2 })).toEqual(updatedAt);
+  expect(await estimate({ version: 3 }, {})).toEqual(updatedAt);
+  expect(await estimate({ from: "2020-01-01" })).toEqual(createdAt);
+  expect(await estimate({ from: "2020-02-01" })).toEqual(new Date("2020-01-31T23:00Z"));
 });
 
 it("ends the residency of a deleted user", async () => {

@@ -2,6 +2,7 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
+import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
 import { DAY_MS, later, newId } from "#backbone/basics";
 import { PNG } from "#harness/product";
 import { backfillAwaitsReply } from "../../../services/tickets/migrations/upgrade-reply-marks.ts";
@@ -99,6 +100,7 @@ describe("the awaitsReply flag", () => {
     ]) {
       await stored.updateMany({ buildingId }, outdated);
       await backfillAwaitsReply(tickets.db, { info() {} });
+      await completeTickets(tickets.db);
       await check();
     }
   }

@@ -4,6 +4,7 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
+import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
 import { DAY_MS, HOUR_MS, later, newId } from "#backbone/basics";
 import schema from "../../../services/tickets/tickets.service.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
@@ -330,6 +331,7 @@ it("the danger filter includes dangers stored by earlier releases, and excludes 
   await tickets.db
     .collection("tickets")
     .updateOne({ _id: old.id }, { $unset: { toldDanger: "" } });
+  await completeTickets(tickets.db);
   expect(await list({ danger: true })).toMatchObject([{ id: old.id }]);
   expect(await list({ danger: false })).toMatchObject([{ id: urgent.id }]);
 });

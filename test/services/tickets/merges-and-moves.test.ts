@@ -1,7 +1,8 @@
 /** Tests what follows a ticket: its duplicates' assignee, the status after a marketplace job, and the mark of a move-out. */
 import { describe, expect, it } from "@jest/globals";
+import { migrate } from "../../support/fixtures/migrate.ts";
 import { DAY_MS, later, newId } from "#backbone/basics";
-import { scheduleMoveOutCheck } from "../../../services/tickets/earlier-move-outs.ts";
+import { scheduleMoveOutCheck } from "../../../services/tickets/migrations/move-outs.ts";
 import schema from "../../../services/tickets/tickets.service.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
 import { setUpService } from "../../support/services/service.ts";
@@ -325,7 +326,7 @@ describe("the mark that the reporter has moved out", () => {
       tickets.answers["residency.everResident"] = {
         userIds: wasResident ? [ticket.reporter.userId] : [],
       };
-      await scheduleMoveOutCheck(tickets.broker.backbone);
+      await migrate(tickets.broker.backbone, "tickets", scheduleMoveOutCheck);
       await tickets.clock.advance(0);
       expect(await listMarks([ticket])).toEqual([isMarked]);
     },

@@ -2,6 +2,7 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
+import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
 import { parse } from "csv-parse/sync";
 import { DAY_MS, newId, UnavailableError } from "#backbone/basics";
 import { PNG } from "#harness/product";
@@ -639,4 +640,28 @@ it("an erasure removes a resident's name and phone from a ticket that staff reco
     .updateOne({ _id: ofDora.id }, { $set: { caller, recordedById: newId() } });
   await eraseCallersOfDeletedReporters(tickets.db);
   expect((await read(ofDora)).caller).toBeNull();
+});
+
+it("a migration completes the tickets of earlier releases, and leaves current ones alone", async () => {
+  const stored = tickets.db.collection("tickets");
+  const visitAt = new Date(tickets.clock().getTime() + DAY_MS);
+  const marked = { dangers: ["gas", "fire"], awaitsReply: true, visitAt };
+  const [old, current] = [await report(), await report()];
+  await stored.updateOne(
+    { _id: old.id },
+    { $set: { ...marked, status: "resolved" }, $unset: { source: "" } },
+  );
+  const currentDoc = await stored.findOneAndUpdate(
+    { _id: current.id },
+    { $set: { ...marked, source: "phone", toldDanger: "other", awaitingIds: [old.id] } },
+    { returnDocument: "after" },
+  );
+  await completeTickets(tickets.db);
+  expect(await stored.findOne({ _id: old.id })).toMatchObject({
+    source: "app",
+    toldDanger: "gas",
+    awaitingIds: [old.id],
+    visitAt: null,
+  });
+  expect(await stored.findOne({ _id: current.id })).toEqual(currentDoc);
 });

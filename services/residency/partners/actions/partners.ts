@@ -18,7 +18,6 @@ import type { ResidencyDoc } from "../../model.ts";
 import { contacts, loadTimeZone, residencies } from "../../repository.ts";
 import { lockActiveUnit } from "../../residencies/admit.ts";
 import { loadForDecision, loadUnit } from "../../residencies/decide.ts";
-import { getVerifiedAt } from "../../residencies/stay.ts";
 
 const hasJoined = ({ status }: ResidencyDoc): boolean =>
   status === "verified" || status === "upcoming";
@@ -43,12 +42,7 @@ export const requestPartner = implement("residency.requestPartner", (context) =>
       throw new ForbiddenError("A manager adds people to the contact list directly.");
     if (!hasJoined(residency) || residency.partnerRequest)
       throw new PartnerRequestError();
-    const next = await save(tx, residencies, residency, {
-      partnerRequest,
-      ...(residency.status === "verified" && {
-        verifiedAt: getVerifiedAt(residency, await loadTimeZone(tx, residency)),
-      }),
-    });
+    const next = await save(tx, residencies, residency, { partnerRequest });
     const { actorId: _, ...payload } = buildResidencyPayload(next);
     const { name: unitName } = await loadUnit(tx, next.unitId);
     tx.publish("partner_request.created", { ...payload, unitName }, aggregateOf(next));

@@ -107,7 +107,7 @@ export const listHouseholds = implement(
           staircase,
           firstDay,
           lastDay: findLastDay(otherFields),
-          share: share ?? null,
+          share,
           ...billingByUnit?.get(_id),
           people: mergePeople(
             contactsByUnit.get(_id) ?? [],
@@ -166,7 +166,7 @@ async function loadSortedUnits(db: Db, buildingId: string): Promise<Unit[]> {
     },
   );
   const allUnits: Unit[] = [];
-  for await (const { _id, name, floor, share = null, ...otherFields } of cursor) {
+  for await (const { _id, name, floor, share, ...otherFields } of cursor) {
     const key = unitKey(name);
     const padded = key.replace(/\d+/g, (digits) => digits.padStart(6, "0"));
     allUnits.push({

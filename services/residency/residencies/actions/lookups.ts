@@ -1,8 +1,7 @@
 /** Internal actions with which other services look up residents. */
 import { implement } from "#shared/domain/implement";
 import type { ResidencyDoc } from "../../model.ts";
-import { findBuilding, residencies } from "../../repository.ts";
-import { getVerifiedAt } from "../stay.ts";
+import { residencies } from "../../repository.ts";
 
 /**
  * Returns those of the users who were ever approved as residents of the building. It checks the verification `method`
@@ -46,15 +45,15 @@ export const residentSince = implement(
   "residency.residentSince",
   async ({ params: { userIds }, store: { db } }) => {
     const residencyDocs = await residencies(db)
-      .find({ userId: { $in: userIds }, status: "verified" })
+      .find<ResidencyDoc & { verifiedAt: Date }>({ userId: { $in: userIds }, status: "verified" })
       .toArray();
-    const toHome = async (residency: ResidencyDoc) => {
-      const { userId, buildingId, unitId, verifiedAt } = residency;
-      const since =
-        verifiedAt ??
-        getVerifiedAt(residency, (await findBuilding(db, buildingId)).timeZone);
-      return { userId, buildingId, unitId, since: since.toISOString() };
+    return {
+      homes: residencyDocs.map(({ userId, buildingId, unitId, verifiedAt }) => ({
+        userId,
+        buildingId,
+        unitId,
+        since: verifiedAt.toISOString(),
+      })),
     };
-    return { homes: await Promise.all(residencyDocs.map(toHome)) };
   },
 );

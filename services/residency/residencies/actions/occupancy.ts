@@ -54,7 +54,7 @@ export const occupancy = implement(
     const withHistory = (unit: UnitDoc) => ({
       id: unit._id,
       name: unit.name,
-      share: unit.share ?? null,
+      share: unit.share,
       shares: getShareHistory(unit),
       inUse: getUseHistory(unit._id),
       ...(unit.undoneRemovals && { undoneRemovals: unit.undoneRemovals }),

@@ -1,12 +1,13 @@
 /**
  * Fills in `work.isOpen` for tickets from release 1.1.0 and earlier, which don't store whether their marketplace job is
- * open. This is a background job, because a migration can't call the marketplace.
+ * open. A job does the work, because it must ask the marketplace.
  */
 
-import { type Backbone, type JobKind, untilDone } from "#backbone";
+import { type JobKind, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
+import type { DomainMigration } from "#shared/domain/parts";
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import { tickets } from "./repository.ts";
+import { tickets } from "../repository.ts";
 
 const JOB_KIND = "check-earlier-jobs";
 const BATCH_SIZE = 100;
@@ -16,12 +17,10 @@ const UNCHECKED_FILTER = {
 };
 const CHECK_JOB = { kind: JOB_KIND, key: JOB_KIND, data: {} };
 
-export async function scheduleJobStateBackfill(backbone: Backbone): Promise<void> {
-  const cause = { correlationId: newId(), actorId: "system:tickets" };
-  const store = backbone.store("tickets", cause);
-  if (await tickets(store.db).findOne(UNCHECKED_FILTER))
+export const scheduleJobStateBackfill: DomainMigration<"tickets"> = async (db, _, store) => {
+  if (await tickets(db).findOne(UNCHECKED_FILTER))
     await store.inTransaction((tx) => tx.schedule(CHECK_JOB));
-}
+};
 
 export const backfillJobStates: JobKind<"tickets", object> = {
   kind: JOB_KIND,

@@ -1,13 +1,14 @@
 /**
- * Corrects `reporterLeft` in the unfinished tickets of earlier releases, which never took the flag back, and did not set
- * it for common areas. This is a background job, because a migration can't call the residency service.
+ * Corrects `reporterLeft` in the unfinished tickets of releases up to 1.9.0, which never took the flag back, and did
+ * not set it for common areas. A job does the work, because it must ask the residency service.
  */
 
-import { type Backbone, type JobKind, untilDone } from "#backbone";
+import { type JobKind, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
-import { getUnfinishedIndexName, UNFINISHED_STATUSES } from "./desk/indexes.ts";
-import { loadHomeIds, saveReporterLeft } from "./reporter-home.ts";
-import { tickets } from "./repository.ts";
+import type { DomainMigration } from "#shared/domain/parts";
+import { getUnfinishedIndexName, UNFINISHED_STATUSES } from "../desk/indexes.ts";
+import { loadHomeIds, saveReporterLeft } from "../reporter-home.ts";
+import { tickets } from "../repository.ts";
 
 const JOB_KIND = "check-earlier-move-outs";
 const BATCH_SIZE = 100;
@@ -19,12 +20,10 @@ const UNCHECKED_FILTER = {
 const hint = getUnfinishedIndexName("created");
 const CHECK_JOB = { kind: JOB_KIND, key: JOB_KIND, data: {} };
 
-export async function scheduleMoveOutCheck(backbone: Backbone): Promise<void> {
-  const cause = { correlationId: newId(), actorId: "system:tickets" };
-  const store = backbone.store("tickets", cause);
-  if (await tickets(store.db).findOne(UNCHECKED_FILTER, { hint }))
+export const scheduleMoveOutCheck: DomainMigration<"tickets"> = async (db, _, store) => {
+  if (await tickets(db).findOne(UNCHECKED_FILTER, { hint }))
     await store.inTransaction((tx) => tx.schedule(CHECK_JOB));
-}
+};
 
 export const checkEarlierMoveOuts: JobKind<"tickets", object> = {
   kind: JOB_KIND,

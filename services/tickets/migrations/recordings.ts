@@ -1,30 +1,27 @@
 /**
- * Gives the building those tickets that staff have recorded under earlier releases without naming a caller. Only staff
- * could report a problem where they have never lived, so these tickets are certain, and all others stay their reporter's.
- * This is a background job, because a migration can't call the residency service.
+ * Gives the building those tickets that staff have recorded under releases up to 1.9.0 without naming a caller. Only
+ * staff could report a problem where they have never lived, so these tickets are certain, and all others stay their
+ * reporter's. A job does the work, because it must ask the residency service.
  */
-import { type Backbone, type JobKind, untilDone } from "#backbone";
+import { type JobKind, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
-import { areas } from "./areas/area.ts";
-import { publishUpdated } from "./events.ts";
-import { history } from "./history.ts";
-import { counters, saveTicket, tickets } from "./repository.ts";
+import type { DomainMigration } from "#shared/domain/parts";
+import { areas } from "../areas/area.ts";
+import { publishUpdated } from "../events.ts";
+import { history } from "../history.ts";
+import { counters, saveTicket, tickets } from "../repository.ts";
 
 const JOB_KIND = "check-earlier-recordings";
 const SYSTEM_ACTOR_ID = "system:tickets";
 const BATCH_SIZE = 500;
-/** Selects the buildings with unchecked tickets. Each start checks the latest ones, which an older node may have created. */
+/** Selects the buildings with unchecked tickets. */
 const UNCHECKED_FILTER = { $expr: { $lt: [{ $ifNull: ["$checked", 0] }, "$value"] } };
 const CHECK_JOB = { kind: JOB_KIND, key: JOB_KIND, data: {} };
 
-export async function scheduleRecordingCheck(backbone: Backbone): Promise<void> {
-  const store = backbone.store("tickets", {
-    correlationId: newId(),
-    actorId: SYSTEM_ACTOR_ID,
-  });
-  if (await counters(store.db).findOne(UNCHECKED_FILTER))
+export const scheduleRecordingCheck: DomainMigration<"tickets"> = async (db, _, store) => {
+  if (await counters(db).findOne(UNCHECKED_FILTER))
     await store.inTransaction((tx) => tx.schedule(CHECK_JOB));
-}
+};
 
 export const checkEarlierRecordings: JobKind<"tickets", object> = {
   kind: JOB_KIND,
