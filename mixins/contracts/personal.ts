@@ -15,10 +15,17 @@ export function findPersonIds(
   return [...new Set(ids)].filter((id) => id !== undefined);
 }
 
-export const blankPayload = (definition: EventDef, payload: object): object => ({
+const blankPayload = (definition: EventDef, payload: object): object => ({
   ...payload,
   ...definition.personal?.blank,
 });
+
+/** Blanks the personal fields of a confidential event, such as the text of a private message. */
+export const blankConfidential = (
+  def: EventDef | undefined,
+  payload: unknown,
+): unknown =>
+  def?.personal?.confidential && payload ? blankPayload(def, payload) : payload;
 
 /** A payload as it was stored, possibly by an earlier or a later release of the application. */
 export interface StoredPayload {

@@ -1,6 +1,6 @@
 /** Keeps the personal fields of a confidential event from operators, who may still repair its other fields. */
 import { isDeepStrictEqual } from "node:util";
-import { blankPayload } from "../contracts/personal.ts";
+import { blankConfidential } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { parseEnvelopeFields } from "./incoming.ts";
 
@@ -23,7 +23,7 @@ export function hideConfidential(
   const isOlder = version !== def.current && Object.hasOwn(def.versions, String(version));
   if (!isObject(payload) || isOlder) return Buffer.alloc(0);
   return Buffer.from(
-    JSON.stringify({ ...envelope, payload: blankPayload(def, payload) }),
+    JSON.stringify({ ...envelope, payload: blankConfidential(def, payload) }),
   );
 }
 

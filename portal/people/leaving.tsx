@@ -17,7 +17,7 @@ import { WhenLoaded } from "../ui/loaded.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
 import type { FlatIds } from "./flat-records.tsx";
-import { getOccupantName, LastDayField, type Occupant } from "./parts.tsx";
+import { getEntryId, getOccupantName, LastDayField, type Occupant } from "./parts.tsx";
 import { RadioQuestion } from "./same-person.tsx";
 import { t } from "./words.ts";
 
@@ -29,16 +29,16 @@ interface Props {
   class?: string;
 }
 
-const getId = ({ residencyId, contactId }: Leaver): string =>
-  residencyId ?? contactId ?? "";
-
 const moveOut = (person: Leaver, day: string): Promise<unknown> =>
   person.residencyId
     ? api.post("/residencies/{id}/end", {
-        path: { id: getId(person) },
+        path: { id: getEntryId(person) },
         body: { on: day },
       })
-    : api.patch("/contacts/{id}", { path: { id: getId(person) }, body: { to: day } });
+    : api.patch("/contacts/{id}", {
+        path: { id: getEntryId(person) },
+        body: { to: day },
+      });
 
 async function move(person: Leaver, day: string, unitId: string): Promise<unknown> {
   const { residencyId: id, name, email, phone, relation } = person;
@@ -65,14 +65,14 @@ function useLeaving({ person, flat: { buildingId: id, unitId } }: Props) {
   // A landlord and a tenant are separate households.
   const household = (query.data?.items[0]?.people ?? []).filter(
     (other) =>
-      getId(other) !== getId(person) &&
+      getEntryId(other) !== getEntryId(person) &&
       [person.relation, "family"].includes(other.relation),
   );
   return {
     today: getToday(buildings.find((building) => building.id === id)?.timeZone),
     // The person comes last, so that their dialog is still there if another request fails.
     listLeavers: ({ text }: FormValues): Leaver[] => [
-      ...household.filter((other) => text(getId(other)) === "leaves"),
+      ...household.filter((other) => text(getEntryId(other)) === "leaves"),
       person,
     ],
     renderQuestions: (day: string) =>
@@ -84,8 +84,8 @@ function useLeaving({ person, flat: { buildingId: id, unitId } }: Props) {
               .filter(({ from, to }) => (from ?? "") <= day && (to === null || to > day))
               .map((other) => (
                 <RadioQuestion
-                  key={getId(other)}
-                  name={getId(other)}
+                  key={getEntryId(other)}
+                  name={getEntryId(other)}
                   question={t.leavesToo({ name: getOccupantName(other) })}
                   choices={[
                     ["leaves", t.leavesAsWell],

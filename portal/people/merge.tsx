@@ -13,11 +13,8 @@ import { CheckField, Select } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { explain } from "./explain.ts";
-import { describeStay, getOccupantName, type Occupant } from "./parts.tsx";
+import { describeStay, getEntryId, getOccupantName, type Occupant } from "./parts.tsx";
 import { statuses, t } from "./words.ts";
-
-const getEntryId = ({ residencyId, contactId }: Occupant): string =>
-  residencyId ?? contactId ?? "";
 
 export function MergeEntries({
   flat,

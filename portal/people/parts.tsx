@@ -17,6 +17,9 @@ type Status = Occupant["status"] | Residency["status"];
 export const flatHref = (buildingId: string, unitId: string): string =>
   `/app/people/${buildingId}/${unitId}`;
 
+export const getEntryId = ({ residencyId, contactId }: Partial<Occupant>): string =>
+  residencyId ?? contactId ?? "";
+
 export const getOccupantName = ({ name, email }: Occupant): string =>
   name ?? email ?? t.nameless;
 

@@ -2,7 +2,7 @@
 import type { IncomingEvent } from "#backbone";
 import { canonicalIds, isId } from "#backbone/basics";
 import {
-  blankPayload,
+  blankConfidential,
   blankStoredPayload,
   findPersonIds,
   type Registry,
@@ -42,10 +42,6 @@ export function erasePayload(
     payloadVersion: blanked.version as Version,
   };
 }
-
-/** Blanks the personal fields of a confidential event, such as the text of a private message. */
-export const hideConfidential = (def: EventDef | undefined, payload: unknown): unknown =>
-  def?.personal?.confidential && payload ? blankPayload(def, payload) : payload;
 
 export const toPersonField = (ids: string[]): EventDoc["personId"] =>
   ids.length > 1 ? ids : (ids[0] ?? null);
@@ -87,7 +83,7 @@ export function buildEventDoc(
       ? toPersonField(findPersonIds(def, payload))
       : readId(payload, "userId"),
     sagaId: def ? findSagaId(eventType, payload) : null,
-    payload: JSON.stringify(hideConfidential(def, payload)),
+    payload: JSON.stringify(blankConfidential(def, payload)),
     payloadVersion: def?.current ?? version,
   };
 }

@@ -1,3 +1,4 @@
+import { scheduleRetiredBuildings } from "#shared/directory/retired-buildings";
 import { domain } from "#shared/domain/domain";
 import { correctTimeZonesJob } from "./accounts/correct-time-zones.ts";
 import { deleteAgainJob } from "./accounts/delete-account.ts";
@@ -15,10 +16,8 @@ import { deleteOrphanedInvitations } from "./migrations/delete-orphaned-invitati
 import { lowercaseRoleBuildingIds } from "./migrations/lowercase-building-ids.ts";
 import { removeOverwrittenPasswords } from "./migrations/remove-overwritten-passwords.ts";
 import { resetJob } from "./passwords/reset.ts";
-import {
-  retiredBuildingsJob,
-  scheduleRetiredBuildings,
-} from "./roles/retired-buildings.ts";
+import { managers } from "./roles/managers.ts";
+import { retiredBuildingsJob } from "./roles/retired-buildings.ts";
 
 export default domain(iam, {
   indexes: ensureIndexes,
@@ -29,7 +28,7 @@ export default domain(iam, {
   ],
   async prepare(backbone) {
     await ensureFirstAdmin(backbone);
-    await scheduleRetiredBuildings(backbone);
+    await scheduleRetiredBuildings(backbone, "iam", managers);
   },
   deps: createDeps,
   broadcasts: {

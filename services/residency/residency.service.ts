@@ -5,20 +5,16 @@ import { eraseWithoutNameJob } from "./contacts/erase-login.ts";
 import { offerUnitsJob } from "./contacts/offers.ts";
 import { residency } from "./contract.ts";
 import { createDeps } from "./deps.ts";
-import {
-  deleteDocumentFileJob,
-  extractTextJob,
-  REVISIONS,
-} from "./documents/store.ts";
+import { deleteDocumentFileJob, extractTextJob, REVISIONS } from "./documents/store.ts";
 import { onEmailVerified } from "./handlers/on-email-verified.ts";
 import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { ensureContactIds } from "./migrations/contact-ids.ts";
 import { reextractOutdatedTexts, reextractTextJob } from "./migrations/paragraphs.ts";
-import { ensureShares } from "./migrations/shares.ts";
-import { ensureVerifiedAt } from "./migrations/verified-at.ts";
 import { ensureSearchWords } from "./migrations/search-words.ts";
+import { ensureShares } from "./migrations/shares.ts";
 import { ensureUnitNames } from "./migrations/unit-names.ts";
+import { ensureVerifiedAt } from "./migrations/verified-at.ts";
 import { ensureIndexes, RESIDENCIES } from "./repository.ts";
 import { moveInJob, moveOutJob, remindJob } from "./residencies/timers.ts";
 import { endUnitJob } from "./retirement/last-day.ts";
@@ -31,7 +27,13 @@ export default domain(residency, {
     await ensureUnitNameIndex(db);
   },
   deps: createDeps,
-  migrations: [ensureUnitNames, ensureContactIds, ensureSearchWords, ensureShares, ensureVerifiedAt],
+  migrations: [
+    ensureUnitNames,
+    ensureContactIds,
+    ensureSearchWords,
+    ensureShares,
+    ensureVerifiedAt,
+  ],
   async prepare(backbone) {
     await deleteOrphanedFiles(
       backbone.database("residency"),

@@ -147,8 +147,10 @@ export interface TicketDoc extends ResourceDoc {
 }
 
 /** Returns the ids of the tickets whose reporters wait for an answer, among this ticket and its duplicates. */
-export const listAwaitingIds = ({ awaitsReply, awaitingIds = [] }: TicketDoc): string[] =>
-  awaitsReply ? awaitingIds : [];
+export const listAwaitingIds = ({
+  awaitsReply,
+  awaitingIds = [],
+}: TicketDoc): string[] => (awaitsReply ? awaitingIds : []);
 
 export const buildReplyMark = (
   awaitingIds: readonly string[],

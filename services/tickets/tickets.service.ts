@@ -1,4 +1,5 @@
 import { createNameHandlers } from "#shared/directory/name-handlers";
+import { scheduleRetiredBuildings } from "#shared/directory/retired-buildings";
 import { domain } from "#shared/domain/domain";
 import { deleteOrphanedFiles } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
@@ -7,9 +8,6 @@ import { ATTACHMENTS } from "./attachments.ts";
 import { tickets } from "./contract.ts";
 import { DailyLimit } from "./daily-limit.ts";
 import { ensureViewIndexes } from "./desk/views.ts";
-import { backfillJobStates, scheduleJobStateBackfill } from "./migrations/job-states.ts";
-import { checkEarlierMoveOuts, scheduleMoveOutCheck } from "./migrations/move-outs.ts";
-import { checkEarlierRecordings, scheduleRecordingCheck } from "./migrations/recordings.ts";
 import { onAi } from "./handlers/on-ai.ts";
 import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
 import { onDangerFound } from "./handlers/on-danger-found.ts";
@@ -20,17 +18,19 @@ import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { recalculateTickets } from "./hours/recalculate.ts";
 import { ensureIncidentIndexes } from "./incidents/incident.ts";
 import { ensureIndexes } from "./indexes.ts";
-import { eraseCallersOfDeletedReporters } from "./migrations/erase-callers.ts";
 import { completeTickets } from "./migrations/complete-tickets.ts";
+import { eraseCallersOfDeletedReporters } from "./migrations/erase-callers.ts";
+import { backfillJobStates, scheduleJobStateBackfill } from "./migrations/job-states.ts";
+import { checkEarlierMoveOuts, scheduleMoveOutCheck } from "./migrations/move-outs.ts";
+import {
+  checkEarlierRecordings,
+  scheduleRecordingCheck,
+} from "./migrations/recordings.ts";
 import { upgradeDesk } from "./migrations/upgrade-desk.ts";
 import { backfillAwaitsReply } from "./migrations/upgrade-reply-marks.ts";
 import { upgradeTickets } from "./migrations/upgrade-tickets.ts";
-import { TICKETS } from "./repository.ts";
-import {
-  copyRetiredBuildings,
-  onRetirement,
-  scheduleRetiredBuildings,
-} from "./retired-buildings.ts";
+import { counters, TICKETS } from "./repository.ts";
+import { copyRetiredBuildings, onRetirement } from "./retired-buildings.ts";
 import { ensureTeamIndexes } from "./teams/team.ts";
 import { ticketTimers } from "./timer-jobs.ts";
 
@@ -61,7 +61,7 @@ export default domain(tickets, {
       ATTACHMENTS,
       backbone.clock(),
     );
-    await scheduleRetiredBuildings(backbone);
+    await scheduleRetiredBuildings(backbone, "tickets", counters);
   },
   deps: ({ backbone }) => ({
     dailyLimit: new DailyLimit(backbone.env.RATE_LIMIT_PER_MINUTE),

@@ -12,7 +12,6 @@ import { loadDuplicateJobs } from "./merging/duplicate-jobs.ts";
 import { belongsToBuilding, type CommentDoc, type TicketDoc } from "./model.ts";
 import { CommentSchema, DuplicateSchema, TicketSchema } from "./schemas.ts";
 import { CLOCKS } from "./sla.ts";
-import { DONE_STATUSES } from "./states.ts";
 
 /**
  * Only lists add `awaitsReply` to a ticket. The flag changes without a new version, so a single ticket's ETag would not

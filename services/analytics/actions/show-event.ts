@@ -1,12 +1,11 @@
 import type { Call } from "#backbone";
 import { NotFoundError, UnavailableError } from "#backbone/basics";
-import { hasOutbox } from "#backbone/contracts";
+import { blankConfidential, hasOutbox } from "#backbone/contracts";
 import type { EventTrace } from "#backbone/operations";
 import { callInternal } from "#backbone/support";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import { buildEventHistory } from "../event-history.ts";
-import { hideConfidential } from "../model.ts";
 import { events } from "../repository.ts";
 
 /**
@@ -30,7 +29,7 @@ export const showEvent = implement(
     if (history) {
       // The payload may come from an outbox, or from a log entry that an earlier release has written.
       const { def } = registry.event(history.eventType) ?? {};
-      return { ...history, payload: hideConfidential(def, history.payload) };
+      return { ...history, payload: blankConfidential(def, history.payload) };
     }
     if (unavailable.length > 0)
       throw new UnavailableError(

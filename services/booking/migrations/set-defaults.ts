@@ -4,6 +4,12 @@ import { bookings, resources } from "../repository.ts";
 
 export async function setDefaults(db: Db): Promise<void> {
   const absent = { $exists: false };
-  await resources(db).updateMany({ quotaPer: absent }, { $set: { quotaPer: "resident" } });
-  await bookings(db).updateMany({ needsApproval: absent }, { $set: { needsApproval: false } });
+  await resources(db).updateMany(
+    { quotaPer: absent },
+    { $set: { quotaPer: "resident" } },
+  );
+  await bookings(db).updateMany(
+    { needsApproval: absent },
+    { $set: { needsApproval: false } },
+  );
 }

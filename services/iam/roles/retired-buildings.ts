@@ -1,14 +1,10 @@
 /** Ends the invitations to retired buildings, and the roles of their caretakers and tradespeople. Managers keep theirs. */
-import type { Backbone, Tx } from "#backbone";
-import {
-  defineRetiredBuildingsJob,
-  RETIRED_BUILDINGS_JOB,
-} from "#shared/directory/retired-buildings";
+import type { Tx } from "#backbone";
+import { defineRetiredBuildingsJob } from "#shared/directory/retired-buildings";
 import type { IamDeps } from "../deps.ts";
 import { staffInvitations } from "../invitations/staff-invitations.ts";
 import { users } from "../repository.ts";
 import { dismiss, WORKER_ROLES } from "./appointments.ts";
-import { managers } from "./managers.ts";
 
 const SYSTEM_ACTOR_ID = "system:iam";
 
@@ -37,9 +33,3 @@ export async function closeBuildings(
 export const retiredBuildingsJob = defineRetiredBuildingsJob<"iam">(
   (tx, retiredIds, { deps }) => closeBuildings(tx, deps, retiredIds, SYSTEM_ACTOR_ID),
 );
-
-export async function scheduleRetiredBuildings(backbone: Backbone): Promise<void> {
-  const store = backbone.store("iam", { actorId: SYSTEM_ACTOR_ID });
-  if (await managers(store.db).findOne({}))
-    await store.inTransaction((tx) => tx.reschedule(RETIRED_BUILDINGS_JOB));
-}

@@ -131,8 +131,7 @@ async function attemptDelivery(
     assertNotQuietHours(preferences?.quietHours ?? null, person.timeZone, clock());
   // The variables are undefined if the notification is no longer needed, for example because the address is already
   // verified.
-  const variables = await (fetchAccountVariables(doc, person, tools) ??
-    doc.variables);
+  const variables = await (fetchAccountVariables(doc, person, tools) ?? doc.variables);
   const message = await buildMessage(tools, doc, person, variables);
   if (!message) return { ids, outcome: { status: "dropped" } };
   const firstDueAt = data.since ?? doc.createdAt;

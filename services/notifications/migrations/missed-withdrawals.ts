@@ -9,7 +9,11 @@ import { scheduleAccessChecks } from "../withdrawal/withdraw.ts";
 
 const BATCH_SIZE = 100;
 
-export const scheduleMissedWithdrawals: DomainMigration<"notifications"> = async (db, _, store) => {
+export const scheduleMissedWithdrawals: DomainMigration<"notifications"> = async (
+  db,
+  _,
+  store,
+) => {
   const candidateIds = await Promise.all([
     roles(db).distinct("userId", { $or: [{ held: false }, { role: "provider" }] }),
     residents(db).distinct("userId", { verified: false, pending: { $ne: true } }),

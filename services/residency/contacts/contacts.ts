@@ -107,9 +107,7 @@ export const getRecordId = ({
  * sellers.
  */
 export const listRecordIds = (contact: ContactDoc): string[] =>
-  [contact, ...(contact.predecessors ?? [])].map(
-    ({ recordId = contact.id }) => recordId,
-  );
+  [contact, ...(contact.predecessors ?? [])].map(({ recordId = contact.id }) => recordId);
 
 export interface FormerLogin {
   deletedAt: Date;

@@ -77,7 +77,11 @@ export const buildExtractJob = (data: FileJobData) => ({
 export const buildDeleteJobs = (fileIds: readonly string[]) =>
   fileIds.map((fileId) => ({ kind: DELETE_FILE_JOB, key: fileId, data: { fileId } }));
 
-export async function extractChunks(db: Db, fileId: string, bytes: number): Promise<string[]> {
+export async function extractChunks(
+  db: Db,
+  fileId: string,
+  bytes: number,
+): Promise<string[]> {
   const content = await buffer(openFile(db, fileId, { start: 0, end: bytes }));
   return splitIntoChunks(await extractPdfText(content, { maxLength: MAX_TEXT_LENGTH }));
 }

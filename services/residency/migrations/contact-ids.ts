@@ -1,8 +1,8 @@
 /** A migration that adds a public id to the contacts that an earlier release has stored. */
 import type { Db } from "mongodb";
+import { v5 } from "uuid";
 import type { Logger } from "#backbone";
 import { upgradeDocuments } from "#backbone/support";
-import { v5 } from "uuid";
 import { contacts } from "../repository.ts";
 
 /** An arbitrary but fixed namespace for the UUIDs that are derived from the contacts' keys. */

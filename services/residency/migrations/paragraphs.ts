@@ -3,7 +3,13 @@ import { isDeepStrictEqual } from "node:util";
 import { type Backbone, type JobKind, type Tx, untilDone } from "#backbone";
 import { publishDocumentChange } from "../documents/events.ts";
 import { applyChanges } from "../documents/model.ts";
-import { documents, extractChunks, type FileJobData, revisions, saveDocument } from "../documents/store.ts";
+import {
+  documents,
+  extractChunks,
+  type FileJobData,
+  revisions,
+  saveDocument,
+} from "../documents/store.ts";
 
 const REEXTRACT_JOB = "document-paragraphs";
 
@@ -55,4 +61,3 @@ export const reextractTextJob: JobKind<"residency", FileJobData> = {
   },
   ...untilDone,
 };
-

@@ -14,13 +14,7 @@ import { approveAndSave } from "./admit.ts";
 import { loadAccounts } from "./claimants.ts";
 import { prepareJoinRequest } from "./claims.ts";
 import { closeNow, loadForDecision, loadUnit } from "./decide.ts";
-import {
-  checkDayOrder,
-  checkStay,
-  hasBegun,
-  hasEnded,
-  type Stay,
-} from "./stay.ts";
+import { checkDayOrder, checkStay, hasBegun, hasEnded, type Stay } from "./stay.ts";
 import { scheduleStayTimers } from "./timers.ts";
 
 type Caller = Parameters<typeof loadForDecision>[2] & {
@@ -185,7 +179,10 @@ export async function changeStay(
   if (nextStatuses.length === 0)
     throw new IllegalResidencyStepError(residency.status, residency.status, nextStatuses);
   const timeZone = await loadTimeZone(tx, residency);
-  const updatedResidency: ResidencyDoc = revise(residency, tx.now, { ...changes, actorId });
+  const updatedResidency: ResidencyDoc = revise(residency, tx.now, {
+    ...changes,
+    actorId,
+  });
   const stay = { from: updatedResidency.from ?? null, to: updatedResidency.to ?? null };
   checkStay(stay, timeZone, tx.now);
   if (residency.status === "verified" && !hasBegun(stay, timeZone, tx.now))

@@ -12,8 +12,9 @@ import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas"
 import { type PackedList, packList, unpackList } from "#shared/workers/packed";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { UnitDoc } from "../model.ts";
+import type { Changes } from "./change-tracker.ts";
 import type { KnownPerson } from "./list-known.ts";
-import { type Changes, type ListPlan, type PlanOptions, planList } from "./list-plan.ts";
+import { type ListPlan, type PlanOptions, planList } from "./list-plan.ts";
 import type { ImportRow } from "./list-rows.ts";
 import type { JoinedResident, StayPlan } from "./list-stays.ts";
 import { type ParsedList, readList } from "./list-table.ts";

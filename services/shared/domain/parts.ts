@@ -4,7 +4,14 @@
  */
 import type { ServiceBroker } from "moleculer";
 import type { Db } from "mongodb";
-import type { AnyJobKind, Backbone, DomainHandler, Logger, PoolOptions, Store } from "#backbone";
+import type {
+  AnyJobKind,
+  Backbone,
+  DomainHandler,
+  Logger,
+  PoolOptions,
+  Store,
+} from "#backbone";
 import type { ActionName, Contract, DepsOf, EventName } from "#shared/contract";
 import type { ActionImplementation } from "./implement.ts";
 

@@ -14,5 +14,8 @@ export async function completeTickets(db: Db): Promise<void> {
   );
   // A mark that does not say who waits counts for the ticket's own reporter.
   await set({ awaitsReply: true, "awaitingIds.0": absent }, { awaitingIds: ["$_id"] });
-  await set({ status: { $in: DONE_STATUSES }, visitAt: { $ne: null } }, { visitAt: null });
+  await set(
+    { status: { $in: DONE_STATUSES }, visitAt: { $ne: null } },
+    { visitAt: null },
+  );
 }

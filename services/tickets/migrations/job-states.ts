@@ -5,8 +5,8 @@
 
 import { type JobKind, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
-import type { DomainMigration } from "#shared/domain/parts";
 import { isAppError } from "#shared/domain/app-error-regenerator";
+import type { DomainMigration } from "#shared/domain/parts";
 import { tickets } from "../repository.ts";
 
 const JOB_KIND = "check-earlier-jobs";
@@ -17,7 +17,11 @@ const UNCHECKED_FILTER = {
 };
 const CHECK_JOB = { kind: JOB_KIND, key: JOB_KIND, data: {} };
 
-export const scheduleJobStateBackfill: DomainMigration<"tickets"> = async (db, _, store) => {
+export const scheduleJobStateBackfill: DomainMigration<"tickets"> = async (
+  db,
+  _,
+  store,
+) => {
   if (await tickets(db).findOne(UNCHECKED_FILTER))
     await store.inTransaction((tx) => tx.schedule(CHECK_JOB));
 };

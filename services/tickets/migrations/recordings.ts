@@ -18,7 +18,11 @@ const BATCH_SIZE = 500;
 const UNCHECKED_FILTER = { $expr: { $lt: [{ $ifNull: ["$checked", 0] }, "$value"] } };
 const CHECK_JOB = { kind: JOB_KIND, key: JOB_KIND, data: {} };
 
-export const scheduleRecordingCheck: DomainMigration<"tickets"> = async (db, _, store) => {
+export const scheduleRecordingCheck: DomainMigration<"tickets"> = async (
+  db,
+  _,
+  store,
+) => {
   if (await counters(db).findOne(UNCHECKED_FILTER))
     await store.inTransaction((tx) => tx.schedule(CHECK_JOB));
 };

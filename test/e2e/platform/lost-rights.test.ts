@@ -3,11 +3,11 @@
  * them.
  */
 import { describe, expect, it } from "@jest/globals";
-import { migrate } from "../../support/fixtures/migrate.ts";
 import { DAY_MS, newId } from "#backbone/basics";
 import { type Body, type Person, PNG } from "#harness/product";
 import { deleteOrphanedInvitations } from "../../../services/iam/migrations/delete-orphaned-invitations.ts";
 import { scheduleMissedWithdrawals } from "../../../services/notifications/migrations/missed-withdrawals.ts";
+import { migrate } from "../../support/fixtures/migrate.ts";
 import { newStaff, openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { Receiver } from "../../support/receiver.ts";

@@ -1,7 +1,7 @@
 /** Tests that content addressed to a flat is visible only to the people who lived there at the time. */
 import { describe, expect, it } from "@jest/globals";
-import { ensureVerifiedAt } from "../../../services/residency/migrations/verified-at.ts";
 import { type Body, type Person, PNG } from "#harness/product";
+import { ensureVerifiedAt } from "../../../services/residency/migrations/verified-at.ts";
 import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

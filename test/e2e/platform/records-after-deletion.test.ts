@@ -3,13 +3,13 @@
  * orders.
  */
 import { describe, expect, it } from "@jest/globals";
-import { migrate } from "../../support/fixtures/migrate.ts";
 import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
 import { buildOfferLines, buildWorkSlot } from "#harness/market";
 import type { Body, Person } from "#harness/product";
 import { markBuildingOrders } from "../../../services/marketplace/migrations/mark-building-orders.ts";
 import { scheduleJobStateBackfill } from "../../../services/tickets/migrations/job-states.ts";
+import { migrate } from "../../support/fixtures/migrate.ts";
 import { newStaff, openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

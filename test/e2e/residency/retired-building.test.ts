@@ -1,7 +1,8 @@
 /** Tests who loses access when a building is retired, and what its managers can still read and finish. */
 import { expect, it } from "@jest/globals";
 import { buildOfferLines } from "#harness/market";
-import { scheduleRetiredBuildings } from "../../../services/iam/roles/retired-buildings.ts";
+import { scheduleRetiredBuildings } from "#shared/directory/retired-buildings";
+import { managers } from "../../../services/iam/roles/managers.ts";
 import { setUpMarketplace } from "../../support/fixtures/marketplace.ts";
 import { newStaff } from "../../support/fixtures/product.ts";
 
@@ -138,7 +139,7 @@ it("treats a building that an earlier release has retired in the same way", asyn
     .db(`${world.env.DB_PREFIX}_residency`)
     .collection("buildings")
     .updateOne({ _id: id }, { $set: { retiredAt: new Date() } });
-  await scheduleRetiredBuildings(till.broker.backbone);
+  await scheduleRetiredBuildings(till.broker.backbone, "iam", managers);
   await rest.settled();
   expect([await listRoles(eve), await works()]).toEqual([[], false]);
   expect(await listRoles(own)).toEqual([{ role: "manager", buildingId: id }]);

@@ -1,10 +1,11 @@
 /** Tests what people get of a building's tickets after they have moved out or left the staff, or after its retirement. */
 import { expect, it } from "@jest/globals";
-import { migrate } from "../../support/fixtures/migrate.ts";
 import { DAY_MS, later } from "#backbone/basics";
 import { PNG } from "#harness/product";
+import { scheduleRetiredBuildings } from "#shared/directory/retired-buildings";
 import { scheduleRecordingCheck } from "../../../services/tickets/migrations/recordings.ts";
-import { scheduleRetiredBuildings } from "../../../services/tickets/retired-buildings.ts";
+import { counters } from "../../../services/tickets/repository.ts";
+import { migrate } from "../../support/fixtures/migrate.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { openHouse } from "../../support/ticket-histories/house.ts";
 
@@ -235,7 +236,7 @@ it("a retired building's tickets leave the start page and the desk until it is r
 
   // An earlier release has retired the building, and has not told the tickets service.
   await stored.collection("retiredBuildings").deleteMany({});
-  await scheduleRetiredBuildings(backbone);
+  await scheduleRetiredBuildings(backbone, "tickets", counters);
   await expectAtWork(false);
 
   await house.takeNotices();

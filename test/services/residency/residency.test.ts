@@ -2,13 +2,11 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { ensureVerifiedAt } from "../../../services/residency/migrations/verified-at.ts";
-import { reextractOutdatedTexts } from "../../../services/residency/migrations/paragraphs.ts";
 import { DAY_MS } from "#backbone/basics";
 import { drawPdf } from "#shared/documents/pdf";
-import {
-  documents,
-} from "../../../services/residency/documents/store.ts";
+import { documents } from "../../../services/residency/documents/store.ts";
+import { reextractOutdatedTexts } from "../../../services/residency/migrations/paragraphs.ts";
+import { ensureVerifiedAt } from "../../../services/residency/migrations/verified-at.ts";
 import schema from "../../../services/residency/residency.service.ts";
 import { newActor, newUser } from "../../support/services/actors.ts";
 import { setUpService } from "../../support/services/service.ts";
@@ -51,7 +49,9 @@ it("a migration estimates when a residency was verified, unless that time is sto
     const $set = { createdAt, updatedAt, ...fields };
     await stored.updateOne({ _id: id }, { $set, $unset });
     await ensureVerifiedAt(residency.db);
-    const { homes } = await residency.call("residency.residentSince", { userIds: [userId] });
+    const { homes } = await residency.call("residency.residentSince", {
+      userIds: [userId],
+    });
     return new Date(homes[0].since);
   };
   expect(await estimate({ version: 2 })).toEqual(updatedAt);

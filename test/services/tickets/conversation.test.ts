@@ -2,9 +2,9 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
-import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
 import { DAY_MS, later, newId } from "#backbone/basics";
 import { PNG } from "#harness/product";
+import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
 import { backfillAwaitsReply } from "../../../services/tickets/migrations/upgrade-reply-marks.ts";
 import schema from "../../../services/tickets/tickets.service.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";

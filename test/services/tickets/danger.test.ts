@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
 import { DAY_MS, HOUR_MS, later, newId } from "#backbone/basics";
+import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
 import schema from "../../../services/tickets/tickets.service.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
 import { setUpService } from "../../support/services/service.ts";

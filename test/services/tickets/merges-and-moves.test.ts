@@ -1,9 +1,9 @@
 /** Tests what follows a ticket: its duplicates' assignee, the status after a marketplace job, and the mark of a move-out. */
 import { describe, expect, it } from "@jest/globals";
-import { migrate } from "../../support/fixtures/migrate.ts";
 import { DAY_MS, later, newId } from "#backbone/basics";
 import { scheduleMoveOutCheck } from "../../../services/tickets/migrations/move-outs.ts";
 import schema from "../../../services/tickets/tickets.service.ts";
+import { migrate } from "../../support/fixtures/migrate.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
 import { setUpService } from "../../support/services/service.ts";
 

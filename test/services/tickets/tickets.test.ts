@@ -2,11 +2,11 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
-import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
 import { parse } from "csv-parse/sync";
 import { DAY_MS, newId, UnavailableError } from "#backbone/basics";
 import { PNG } from "#harness/product";
 import { MAX_ROWS } from "../../../services/tickets/desk/page.ts";
+import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
 import { eraseCallersOfDeletedReporters } from "../../../services/tickets/migrations/erase-callers.ts";
 import schema from "../../../services/tickets/tickets.service.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";

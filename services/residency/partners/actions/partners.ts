@@ -15,7 +15,7 @@ import { invite } from "../../contacts/invitations.ts";
 import { PartnerRequestError } from "../../errors.ts";
 import { buildResidencyPayload, publishContactListUpdated } from "../../events.ts";
 import type { ResidencyDoc } from "../../model.ts";
-import { contacts, loadTimeZone, residencies } from "../../repository.ts";
+import { contacts, residencies } from "../../repository.ts";
 import { lockActiveUnit } from "../../residencies/admit.ts";
 import { loadForDecision, loadUnit } from "../../residencies/decide.ts";
 

@@ -45,7 +45,10 @@ export const residentSince = implement(
   "residency.residentSince",
   async ({ params: { userIds }, store: { db } }) => {
     const residencyDocs = await residencies(db)
-      .find<ResidencyDoc & { verifiedAt: Date }>({ userId: { $in: userIds }, status: "verified" })
+      .find<ResidencyDoc & { verifiedAt: Date }>({
+        userId: { $in: userIds },
+        status: "verified",
+      })
       .toArray();
     return {
       homes: residencyDocs.map(({ userId, buildingId, unitId, verifiedAt }) => ({
