@@ -36,7 +36,6 @@ import {
   canServeAllRequests,
   describeReadiness,
   fetchReadiness,
-  listProblems,
   READY_TIMEOUT_MS,
 } from "../supervisor/readiness.ts";
 import { waitUntilReady } from "../system/wait-until-ready.ts";
@@ -79,7 +78,7 @@ run(async () => {
   await report.check("service", () => checkService(env, url, runFile, readiness));
   // Problems that only say that an operator has paused some work are left out here, because `checkServers` reports them
   // separately.
-  const problems = listProblems(readiness).filter(({ code }) => code !== "paused");
+  const problems = readiness?.problems.filter(({ code }) => code !== "paused") ?? [];
   for (const { message, remedy } of problems)
     await report.check("progress", () => {
       throw new StartError(message, remedy);

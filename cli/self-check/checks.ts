@@ -21,7 +21,6 @@ import {
   type HealthUrls,
   hasStarted,
   isOutage,
-  listProblems,
   NODE_NOT_READY,
 } from "../supervisor/readiness.ts";
 import { describeFailure } from "../terminal/say.ts";
@@ -117,7 +116,7 @@ function cacheCheck(ttlMs: number, check: Check): Check {
 }
 
 const listOutages = (health: Health | undefined): Problem[] =>
-  listProblems(health).filter(isOutage);
+  health?.problems.filter(isOutage) ?? [];
 const isServerProblem = ({ subject }: Problem): boolean =>
   ["mongodb", "rabbitmq"].includes(subject);
 
@@ -159,7 +158,7 @@ export function findOutageFaults(health: Health): Fault[] | undefined {
 export const findProgressFaults = (health: Health): Fault[] | undefined =>
   health.dependencies.relay.state === "down"
     ? undefined
-    : listProblems(health)
+    : health.problems
         .filter((problem) => !isOutage(problem) && problem.code !== "jobs_failing")
         .map((problem) =>
           problem.code === "paused"

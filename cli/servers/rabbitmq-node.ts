@@ -31,8 +31,6 @@ export interface RabbitNodeSpec {
   password: string;
   /** Additional lines for rabbitmq.conf. */
   settings?: readonly string[];
-  /** Whether to allow features that RabbitMQ has deprecated. Benchmarks of earlier versions of Residents need them. */
-  permitsDeprecated?: boolean | undefined;
 }
 
 export const RABBIT_USER = "residents";
@@ -57,7 +55,6 @@ export function writeRabbitFiles({
   ports,
   password,
   settings = [],
-  permitsDeprecated = false,
 }: RabbitNodeSpec): void {
   mkdirSync(dir, { recursive: true, mode: 0o700 });
   const lines = [
@@ -77,9 +74,7 @@ export function writeRabbitFiles({
   ];
   writeFileSync(join(dir, "rabbitmq.conf"), `${lines.join("\n")}\n`);
   // The deprecated features are set in advanced.config, because RabbitMQ 3.10 rejects unknown keys in rabbitmq.conf.
-  const features = DENIED_FEATURES.map((name) => `${name} => ${permitsDeprecated}`).join(
-    ", ",
-  );
+  const features = DENIED_FEATURES.map((name) => `${name} => false`).join(", ");
   writeFileSync(
     join(dir, "advanced.config"),
     `[{rabbit, [{permit_deprecated_features, #{${features}}}]}].\n`,

@@ -44,8 +44,6 @@ export interface RabbitOptions {
   port: number;
   /** Additional lines for rabbitmq.conf. */
   settings?: readonly string[];
-  /** Whether to allow features that RabbitMQ has deprecated. Benchmarks of earlier versions of Residents need them. */
-  permitsDeprecated?: boolean | undefined;
   /** Called when RabbitMQ's process has started or exited. */
   onChange?: (() => void) | undefined;
 }
@@ -63,7 +61,6 @@ export async function startRabbit({
   binDir,
   port,
   settings = [],
-  permitsDeprecated,
   onChange,
 }: RabbitOptions): Promise<RunningRabbit> {
   const startedAt = performance.now();
@@ -86,7 +83,6 @@ export async function startRabbit({
     ports,
     password,
     settings,
-    permitsDeprecated,
   };
   writeRabbitFiles(spec);
   say("RabbitMQ: starting (about 15 s)");

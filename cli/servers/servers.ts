@@ -42,8 +42,6 @@ export interface ServersOptions {
   forTests?: boolean;
   /** Whether a MongoDB that we start requires authentication. A RabbitMQ that we start always requires it. */
   requiresLogin?: boolean;
-  /** Whether to allow features that RabbitMQ has deprecated. Benchmarks of earlier versions of Residents need them. */
-  permitsDeprecated?: boolean | undefined;
   /** Called when a server's process has started or exited. */
   onChange?: () => void;
 }
@@ -172,7 +170,6 @@ async function provideRabbit({
   dataDir,
   binDir,
   ports,
-  permitsDeprecated,
   onChange,
 }: ServersOptions): Promise<ProvidedRabbit> {
   if (!amqpUrl || !transporterUrl) {
@@ -180,7 +177,6 @@ async function provideRabbit({
       dataDir,
       binDir,
       port: ports.amqp,
-      permitsDeprecated,
       onChange,
     });
     const { url, transporterUrl, managementUrl } = server;

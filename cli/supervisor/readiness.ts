@@ -53,9 +53,6 @@ export async function areNodesReady(urls: readonly string[] = []): Promise<boole
   return urls.length > 0 && (await Promise.all(urls.map(isReady))).every(Boolean);
 }
 
-/** Returns the problems in a health report. The list may be missing, because the gateway may run an earlier release. */
-export const listProblems = (readiness?: Health): Problem[] => readiness?.problems ?? [];
-
 export const isOutage = (problem: Problem): boolean => classify(problem) === "outage";
 
 /**
@@ -63,8 +60,8 @@ export const isOutage = (problem: Problem): boolean => classify(problem) === "ou
  * running.
  */
 export const canServeAllRequests = (readiness: Health | undefined): readiness is Health =>
-  ["ready", "degraded"].includes(readiness?.status ?? "") &&
-  !listProblems(readiness).some(({ code }) => code === "no_service");
+  (readiness?.status === "ready" || readiness?.status === "degraded") &&
+  !readiness.problems.some(({ code }) => code === "no_service");
 
 /**
  * Returns whether the cluster has started: it serves all requests, and RabbitMQ and the relay are up. Stalled work,

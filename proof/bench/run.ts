@@ -2,7 +2,7 @@
  * `npm run bench` runs the benchmarks of docs/contributors/performance.md, in three rounds by default. It takes these
  * arguments after `--`:
  * - `ticket reads` runs only the named benchmarks. Some benchmarks run only if they are named.
- * - `--against 304b9017` compares the product and the library with another commit, or with an installed copy in a
+ * - `--against HEAD~1` compares the product and the library with another commit, or with an installed copy in a
  *   folder.
  * - `--quick` runs one short round, and `--rounds 9` runs nine rounds.
  * - `--minutes 3` sets how long a steady load of tickets lasts (default 0.1).

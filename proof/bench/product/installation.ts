@@ -2,7 +2,7 @@
  * Starts one node with all services, using the Node.js options of the commit that it runs. The node gets a MongoDB and
  * a RabbitMQ of its own, so that the processor time of all three processes is caused only by the measured code.
  */
-import { globSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -63,9 +63,9 @@ export class Installation {
     const servers = await startDedicatedServers(portOffset);
     const world = await createWorld({}, servers);
     registerCleanup(() => world.client.close());
-    // The file with the Node.js options is in `cli/supervisor`, or in `scripts/lib` for releases up to 1.1.0.
-    const [file = ""] = globSync("{cli/supervisor,scripts/lib}/nodes.ts", { cwd: root });
-    const options = await import(pathToFileURL(join(root, file)).href);
+    const options = await import(
+      pathToFileURL(join(root, "cli/supervisor/nodes.ts")).href
+    );
     const node = await startNode(
       world,
       { ...options.NODE_MALLOC, ...MEASURED_SETTINGS, MONGO_URL: servers.mongoUrl },
@@ -168,7 +168,6 @@ async function startDedicatedServers(portOffset: number) {
     dataDir,
     binDir: join(ROOT, ".data", "bin"),
     ports: { mongo: 29_217 + portOffset * 100, amqp: 7_772 + portOffset * 100 },
-    permitsDeprecated: true,
   });
   registerCleanup(async () => (await starting).stop());
   const { mongoUrl, amqpUrl, managementUrl } = await starting;
