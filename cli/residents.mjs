@@ -24,6 +24,7 @@ const COMMANDS = {
   backup: ["./commands/backup.ts", "--to FOLDER [--keep N]", "saves all databases as of one moment"],
   restore: ["./commands/restore.ts", "--from FOLDER [--at TIME] [--service a,b] [--replace] [--skip-numbers N] [--check | --drill]", "restores a backup; --drill tries it on a temporary server"],
   bindings: ["./commands/bindings.ts", "[--remove]", "lists what earlier versions left in RabbitMQ"],
+  "reset-rabbitmq": ["./commands/reset-rabbitmq.ts", "", "starts the private RabbitMQ empty after a full disk has damaged its data; doctor says when, and what is lost"],
   model: ["./commands/model.ts", "[--from FOLDER] [--force]", "installs the language model that helps to find abuse, dangers and answers"],
   team: ["./commands/team.ts", "NAME [--consumes PATTERNS] [--publishes KEYS] [--new-password] [--remove]", "gives another team's service its queues and a login"],
 };

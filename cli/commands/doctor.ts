@@ -17,6 +17,7 @@ import { checkFailedWork, countFailedWork } from "../doctor/failed-work.ts";
 import { checkMail } from "../doctor/mail.ts";
 import { checkPauses } from "../doctor/pauses.ts";
 import { checkProxy } from "../doctor/proxy.ts";
+import { checkRabbitData } from "../doctor/rabbitmq.ts";
 import { REMEDIES } from "../doctor/remedies.ts";
 import { checkBackup, checkDisk } from "../doctor/storage.ts";
 import { checkNode, checkVersions } from "../doctor/versions.ts";
@@ -83,6 +84,8 @@ run(async () => {
     await report.check("progress", () => {
       throw new StartError(message, remedy);
     });
+  if (!process.env.AMQP_URL)
+    await report.check("RabbitMQ data", () => checkRabbitData(dataDir));
   await checkServers(report, env, runFile);
   await report.check("mail", () => checkMail(env, mailTo));
   await checkProxy(report, env);

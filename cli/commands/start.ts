@@ -144,6 +144,7 @@ async function supervise(
     amqpUrl: process.env.AMQP_URL && env.AMQP_URL,
     transporterUrl: process.env.AMQP_URL && env.TRANSPORTER_URL,
     managementUrl: process.env.RABBITMQ_MANAGEMENT_URL,
+    recovery: { env, signal: stopSignal.signal },
     onChange: () => updateRunFile(),
   });
   const servers = await Promise.race([pendingServers, stopSignal.promise]);

@@ -12,8 +12,11 @@ import { type BackupDoc, findLatestBackup } from "../../services/ops/backups.ts"
 import type { Fault } from "../../services/ops/self-check.ts";
 import { countFailedWork } from "../doctor/failed-work.ts";
 import { checkMail } from "../doctor/mail.ts";
+import { checkRabbitData } from "../doctor/rabbitmq.ts";
 import { isAlmostFull, MAX_BACKUP_AGE_HOURS } from "../doctor/storage.ts";
 import type { Databases } from "../installation/transaction.ts";
+import { rabbitFolder } from "../servers/rabbitmq.ts";
+import { readSetAsideTime } from "../servers/rabbitmq-recovery.ts";
 import { findUpdates } from "../servers/updates.ts";
 import {
   areNodesReady,
@@ -23,6 +26,7 @@ import {
   isOutage,
   NODE_NOT_READY,
 } from "../supervisor/readiness.ts";
+import { Advice } from "../terminal/report.ts";
 import { describeFailure } from "../terminal/say.ts";
 
 export interface CheckContext extends HealthUrls {
@@ -62,6 +66,7 @@ export const createChecks = ({
   outages: async ({ health }) => health && findOutageFaults(health),
   progress: async ({ health }) => health && findProgressFaults(health),
   disk: async () => findDiskFaults(dataDir),
+  "RabbitMQ data": ({ now }) => findRabbitDataFaults(dataDir, now),
   backup: async ({ connect, now }) => {
     const latestBackup = await loadBackup(await connect());
     return latestBackup ? findBackupFaults(latestBackup, now) : [];
@@ -183,6 +188,19 @@ function findDiskFaults(folder: string): Fault[] {
     ? [{ code: "disk_low", subject: folder, amount: freeGb }]
     : [];
 }
+
+/** Reports damaged data until they are set aside, and then for one more day. */
+const findRabbitDataFaults = (dataDir: string, now: number): Promise<Fault[]> =>
+  checkRabbitData(dataDir).then(
+    () => [],
+    (error: unknown) => {
+      const isSetAside = error instanceof Advice;
+      if (isSetAside && now - (readSetAsideTime(rabbitFolder(dataDir)) ?? 0) > DAY_MS)
+        return [];
+      const subject = `rabbitmq, ${isSetAside ? "data_set_aside" : "data_damaged"}`;
+      return [{ code: "no_progress", subject, detail: describeFailure(error) }];
+    },
+  );
 
 export function findBackupFaults({ at, failure }: BackupDoc, now: number): Fault[] {
   const hours = (now - at.getTime()) / HOUR_MS;

@@ -104,20 +104,30 @@ export function spawnRabbit(spec: RabbitNodeSpec): ChildProcess {
   return startServer({ file: rabbit.server, args: [], env: buildEnvironment(spec), log });
 }
 
-/** Waits until RabbitMQ has created its vhosts and accepts AMQP connections. */
+export const fetchManagement = (
+  { ports, password }: RabbitNodeSpec,
+  path: string,
+  timeoutMs: number,
+): Promise<Response> =>
+  fetch(`http://127.0.0.1:${ports.management}/api/${path}`, {
+    headers: { authorization: `Basic ${btoa(`${RABBIT_USER}:${password}`)}` },
+    signal: AbortSignal.timeout(timeoutMs),
+  });
+
+/** Waits until RabbitMQ has created its vhosts, accepts AMQP connections, and passes the check `isUsable`. */
 export async function waitForRabbit(
-  { ports, password, log }: RabbitNodeSpec,
+  spec: RabbitNodeSpec,
   pid: number,
+  isUsable = async (): Promise<boolean> => true,
 ): Promise<void> {
-  const authorization = `Basic ${Buffer.from(`${RABBIT_USER}:${password}`).toString("base64")}`;
+  const { ports, log } = spec;
   const isReady = await waitUntilReady(READY_TIMEOUT_MS, async (remainingMs) => {
     if (!isAlive(pid)) throw createCrashError(log);
-    const response = await fetch(
-      `http://127.0.0.1:${ports.management}/api/vhosts/transporter`,
-      { headers: { authorization }, signal: AbortSignal.timeout(remainingMs) },
-    ).catch(() => undefined);
+    const response = await fetchManagement(spec, "vhosts/transporter", remainingMs).catch(
+      () => undefined,
+    );
     // An existing vhost shows that the definitions are loaded. The AMQP port is checked too, because it opens last.
-    return response?.ok === true && isListening(ports.amqp);
+    return response?.ok === true && (await isListening(ports.amqp)) && isUsable();
   });
   if (!isReady)
     throw new StartError(

@@ -20,6 +20,7 @@ import {
   waitForRabbit,
   writeRabbitFiles,
 } from "./rabbitmq-node.ts";
+import { RabbitRecovery, type RecoveryOptions } from "./rabbitmq-recovery.ts";
 import { toSeries } from "./versions.ts";
 
 export interface RunningRabbit extends RunningServer {
@@ -31,6 +32,7 @@ export interface RunningRabbit extends RunningServer {
   managementUrl: string;
   /** The node's configuration, which is needed to run `rabbitmqctl` or to restart the node with the same data. */
   spec: RabbitNodeSpec;
+  recovery: RabbitRecovery | undefined;
 }
 
 export interface RabbitOptions {
@@ -44,6 +46,8 @@ export interface RabbitOptions {
   port: number;
   /** Additional lines for rabbitmq.conf. */
   settings?: readonly string[];
+  /** If it is given, RabbitMQ is recovered from a full disk. */
+  recovery?: RecoveryOptions | undefined;
   /** Called when RabbitMQ's process has started or exited. */
   onChange?: (() => void) | undefined;
 }
@@ -61,6 +65,7 @@ export async function startRabbit({
   binDir,
   port,
   settings = [],
+  recovery: recoveryOptions,
   onChange,
 }: RabbitOptions): Promise<RunningRabbit> {
   const startedAt = performance.now();
@@ -86,12 +91,17 @@ export async function startRabbit({
   };
   writeRabbitFiles(spec);
   say("RabbitMQ: starting (about 15 s)");
+  const recovery = recoveryOptions && new RabbitRecovery(spec, recoveryOptions);
   const server = new SupervisedProcess({
     name: "RabbitMQ",
-    launch: () => spawnRabbit(spec),
+    launch: () => {
+      recovery?.noteLaunch();
+      return spawnRabbit(spec);
+    },
+    mayRestart: recovery && (() => recovery.prepareLaunch()),
     log,
     ...(onChange && { onChange }),
-    waitUntilReady: (pid) => waitForRabbit(spec, pid),
+    waitUntilReady: (pid) => waitForRabbit(spec, pid, recovery?.isUsable),
   });
   // Stops the Erlang VM with SIGTERM, which lets it save its quorum queues, and then its remaining helper processes,
   // such as epmd.
@@ -99,14 +109,23 @@ export async function startRabbit({
     await server.stop(SERVER_STOP_TIMEOUT_MS);
     await stopLeftovers(dir, SERVER_STOP_TIMEOUT_MS);
   };
-  try {
-    await waitForRabbit(spec, server.start() ?? throwNotStarted(rabbit.server));
-  } catch (error) {
-    await stop();
-    throw error;
-  }
   const url = `amqp://${RABBIT_USER}:${password}@127.0.0.1:${ports.amqp}`;
-  const version = await checkRabbit(`${url}/events`);
+  const launch = async (): Promise<string> => {
+    try {
+      const pid = server.start() ?? throwNotStarted(rabbit.server);
+      await waitForRabbit(spec, pid, recovery?.isUsable);
+      return await checkRabbit(`${url}/events`, "AMQP_URL", {
+        waits: !recovery?.isSuspect,
+      });
+    } catch (error) {
+      await stop();
+      if (!recovery) throw error;
+      await recovery.prepareRetry(error);
+      return launch();
+    }
+  };
+  await recovery?.prepareLaunch();
+  const version = await launch();
   writeFileSync(getVersionPath(dir), version);
   say(
     `RabbitMQ: ready on port ${ports.amqp}, ${formatElapsed(startedAt)} (version ${version})`,
@@ -116,6 +135,7 @@ export async function startRabbit({
     transporterUrl: `${url}/transporter`,
     managementUrl: `http://${RABBIT_USER}:${password}@127.0.0.1:${ports.management}`,
     spec,
+    recovery,
     get pid() {
       return server.pid ?? null;
     },

@@ -5,7 +5,12 @@
 import { mkdirSync } from "node:fs";
 import { MongoClient } from "mongodb";
 import { stopLeftovers } from "../system/leftovers.ts";
-import { MIN_FREE_BYTES, readFreeBytes, watchForStall } from "../system/stall-watch.ts";
+import {
+  hasRoom,
+  readFreeBytes,
+  type WatchedServer,
+  watchForStall,
+} from "../system/stall-watch.ts";
 import { StartError, say } from "../terminal/say.ts";
 import { checkMongo } from "./mongo-check.ts";
 import {
@@ -15,7 +20,8 @@ import {
   startMongod,
 } from "./mongod.ts";
 import { checkRabbit } from "./rabbit-check.ts";
-import { rabbitFolder, startRabbit } from "./rabbitmq.ts";
+import { type RunningRabbit, rabbitFolder, startRabbit } from "./rabbitmq.ts";
+import { markDiskFull, type RecoveryOptions } from "./rabbitmq-recovery.ts";
 
 export interface Servers {
   mongoUrl: string;
@@ -42,6 +48,8 @@ export interface ServersOptions {
   forTests?: boolean;
   /** Whether a MongoDB that we start requires authentication. A RabbitMQ that we start always requires it. */
   requiresLogin?: boolean;
+  /** If it is given, a RabbitMQ that we start is recovered from a full disk. */
+  recovery?: Omit<RecoveryOptions, "mongoUrl">;
   /** Called when a server's process has started or exited. */
   onChange?: () => void;
 }
@@ -61,23 +69,23 @@ export async function startServers(options: ServersOptions): Promise<Servers> {
   mkdirSync(options.dataDir, { recursive: true });
   assertFreeDiskSpace(options.dataDir);
   // Both servers start in parallel, because RabbitMQ alone needs about 15 s.
+  const pendingMongo = provideMongo(options);
   const [mongo, rabbit] = await Promise.allSettled([
-    provideMongo(options),
-    provideRabbit(options),
+    pendingMongo,
+    provideRabbit(options, async () => (await pendingMongo).url),
   ]);
   if (mongo.status === "fulfilled" && rabbit.status === "fulfilled") {
     const { server: mongod, url: mongoUrl } = mongo.value;
     const { server: broker, urls } = rabbit.value;
     const stopping = new AbortController();
     const watch = (
-      name: string,
       server: RunningServer,
-      probe: () => Promise<unknown>,
+      watched: Omit<WatchedServer, "folder" | "getPid">,
     ): void => {
       server.enableRestarts();
       const getPid = (): number | null => server.pid;
       void watchForStall(
-        { name, folder: options.dataDir, getPid, probe },
+        { ...watched, folder: options.dataDir, getPid },
         stopping.signal,
       );
     };
@@ -88,8 +96,13 @@ export async function startServers(options: ServersOptions): Promise<Servers> {
         return { mongod: mongod?.pid ?? null, rabbitmq: broker?.pid ?? null };
       },
       enableRestarts: () => {
-        if (mongod) watch("mongod", mongod, () => probeMongo(mongoUrl));
-        if (broker) watch("RabbitMQ", broker, () => probeRabbit(urls));
+        if (mongod) watch(mongod, { name: "mongod", probe: () => probeMongo(mongoUrl) });
+        if (broker)
+          watch(broker, {
+            name: "RabbitMQ",
+            probe: () => probeRabbit(broker),
+            isSuspect: () => broker.recovery?.isSuspect,
+          });
       },
       async stop() {
         stopping.abort();
@@ -118,12 +131,12 @@ async function probeMongo(url: string): Promise<void> {
 }
 
 /** Connects to both vhosts, because one can be down while the other works. */
-async function probeRabbit({
-  amqpUrl,
-  transporterUrl,
-}: ProvidedRabbit["urls"]): Promise<void> {
-  for (const url of [amqpUrl, transporterUrl])
+async function probeRabbit(broker: RunningRabbit): Promise<void> {
+  for (const url of [broker.url, broker.transporterUrl])
     await checkRabbit(url, "AMQP_URL", { waits: false });
+  if ((await broker.recovery?.isUsable()) === false) throw new Error("A queue is down.");
+  // A failure, such as a full disk, leaves the last inventory in place, and does not count as a stall.
+  broker.recovery?.noteServing().catch(() => {});
 }
 
 interface ProvidedMongo {
@@ -160,23 +173,28 @@ async function provideMongo({
 interface ProvidedRabbit {
   urls: Pick<Servers, "amqpUrl" | "transporterUrl" | "managementUrl">;
   /** The server's process, if we have started it. It is absent for an external RabbitMQ. */
-  server?: RunningServer;
+  server?: RunningRabbit;
 }
 
-async function provideRabbit({
-  amqpUrl,
-  transporterUrl = amqpUrl,
-  managementUrl = null,
-  dataDir,
-  binDir,
-  ports,
-  onChange,
-}: ServersOptions): Promise<ProvidedRabbit> {
+async function provideRabbit(
+  {
+    amqpUrl,
+    transporterUrl = amqpUrl,
+    managementUrl = null,
+    dataDir,
+    binDir,
+    ports,
+    recovery,
+    onChange,
+  }: ServersOptions,
+  mongoUrl: () => Promise<string>,
+): Promise<ProvidedRabbit> {
   if (!amqpUrl || !transporterUrl) {
     const server = await startRabbit({
       dataDir,
       binDir,
       port: ports.amqp,
+      recovery: recovery && { ...recovery, mongoUrl },
       onChange,
     });
     const { url, transporterUrl, managementUrl } = server;
@@ -189,11 +207,10 @@ async function provideRabbit({
 }
 
 function assertFreeDiskSpace(dir: string): void {
-  const freeBytes = readFreeBytes(dir);
-  if (freeBytes < MIN_FREE_BYTES) {
-    throw new StartError(
-      `The disk is full: ${Math.floor(freeBytes / 1024 / 1024)} MB are free in ${dir}, but 300 MB are needed`,
-      "free some space, or set DATA_DIR to another disk",
-    );
-  }
+  if (hasRoom(dir)) return;
+  markDiskFull(rabbitFolder(dir));
+  throw new StartError(
+    `The disk is full: ${Math.floor(readFreeBytes(dir) / 1024 / 1024)} MB are free in ${dir}, but 300 MB are needed`,
+    "free some space, or set DATA_DIR to another disk",
+  );
 }

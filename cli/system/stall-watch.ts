@@ -11,9 +11,11 @@ export const CHECK_INTERVAL_MS = 10_000;
 /** The checks are counted instead of timed, so that the sleep of a laptop doesn't look like a stall. */
 const CHECKS_BEFORE_RESTART = 12;
 const MAX_CHECKS_BEFORE_RESTART = 16 * CHECKS_BEFORE_RESTART;
+/** A server whose data may be damaged is restarted sooner, because only its next starts can show the damage. */
+const CHECKS_BEFORE_SUSPECT_RESTART = 6;
 const STOP_TIMEOUT_MS = 10_000;
 /** The free disk space that the servers need. RabbitMQ raises its alarm at 200 MB. */
-export const MIN_FREE_BYTES = 300 * 2 ** 20;
+const MIN_FREE_BYTES = 300 * 2 ** 20;
 
 /** The work that a process has done since it started. */
 export interface Work {
@@ -27,6 +29,8 @@ export interface Work {
 const RECOVERY_WORK: Work = { ticks: 250, bytes: 4 * 2 ** 20 };
 
 export interface Observation {
+  pid: number;
+  isSuspect: boolean;
   isServing: boolean;
   hasRoom: boolean;
   /** It is undefined on a system without /proc, where a stall can't be told from a recovery. */
@@ -37,11 +41,13 @@ export interface Observation {
 export class StallDetector {
   #stalledChecks = 0;
   #limit = CHECKS_BEFORE_RESTART;
-  #previousWork: Work | undefined;
+  #previous: Observation | undefined;
 
-  isRestartDue({ isServing, hasRoom, work }: Observation): boolean {
-    const previous = this.#previousWork ?? work;
-    this.#previousWork = work;
+  isRestartDue(observation: Observation): boolean {
+    const { pid, isSuspect, isServing, hasRoom, work } = observation;
+    const last = this.#previous ?? observation;
+    this.#previous = observation;
+    const previous = last.pid === pid && last.work;
     const isIdle =
       work &&
       previous &&
@@ -49,9 +55,10 @@ export class StallDetector {
       work.bytes - previous.bytes < RECOVERY_WORK.bytes;
     if (isServing) this.#limit = CHECKS_BEFORE_RESTART;
     this.#stalledChecks = !isServing && hasRoom && isIdle ? this.#stalledChecks + 1 : 0;
-    if (this.#stalledChecks < this.#limit) return false;
+    const limit = isSuspect ? CHECKS_BEFORE_SUSPECT_RESTART : this.#limit;
+    if (this.#stalledChecks < limit) return false;
     this.#stalledChecks = 0;
-    this.#limit = Math.min(2 * this.#limit, MAX_CHECKS_BEFORE_RESTART);
+    this.#limit = Math.min(2 * limit, MAX_CHECKS_BEFORE_RESTART);
     return true;
   }
 }
@@ -78,6 +85,15 @@ export function readFreeBytes(folder: string): number {
   return bavail * bsize;
 }
 
+/** Returns false only if the disk is known to be full. Whoever uses an unreadable folder gets the error for it. */
+export function hasRoom(folder: string): boolean {
+  try {
+    return readFreeBytes(folder) >= MIN_FREE_BYTES;
+  } catch {
+    return true;
+  }
+}
+
 export interface WatchedServer {
   name: string;
   /** The folder of the server's data. */
@@ -85,6 +101,8 @@ export interface WatchedServer {
   getPid: () => number | null;
   /** Resolves if the server accepts a client. It must also resolve during an alarm. */
   probe: () => Promise<unknown>;
+  /** Returns whether the server's data may be damaged. */
+  isSuspect?: () => boolean | undefined;
 }
 
 /** Ends the server's process whenever it has stalled, until `signal` is aborted. Its supervisor then starts it again. */
@@ -103,11 +121,12 @@ export async function watchForStall(
     const isServing = await Promise.race([answer, false]);
     const pid = getPid();
     if (pid === null) return;
-    const hasRoom = readFreeBytes(folder) >= MIN_FREE_BYTES;
-    if (!detector.isRestartDue({ isServing, hasRoom, work: readWork(pid) })) return;
-    warn(`${name} is running, but has served nobody for minutes; restarting it`);
+    const isSuspect = server.isSuspect?.() ?? false;
+    const state = { isSuspect, isServing, hasRoom: hasRoom(folder), work: readWork(pid) };
+    if (!detector.isRestartDue({ pid, ...state })) return;
+    warn(`${name} is running, but has served nobody for a minute or more; restarting it`);
     await stopProcess(pid, STOP_TIMEOUT_MS);
   };
-  // An error, such as an unreadable folder, only skips one check.
+  // A check rejects when `signal` is aborted.
   while (!signal.aborted) await check().catch(() => {});
 }

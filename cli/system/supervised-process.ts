@@ -11,6 +11,8 @@ export interface SupervisedProcessOptions {
   log: string;
   /** Called when the process has started or exited. */
   onChange?: () => void;
+  /** A restart waits until this resolves to true. It is asked again every second, and must not reject. */
+  mayRestart?: (() => Promise<boolean>) | undefined;
   /** Resolves when a restarted process is ready. A "ready again" message is then printed. */
   waitUntilReady?: (pid: number) => Promise<unknown>;
 }
@@ -105,10 +107,16 @@ export class SupervisedProcess {
     }
   }
 
-  #restart(): void {
+  async #restart(): Promise<void> {
+    const { name, mayRestart, waitUntilReady } = this.#options;
+    const isAllowed = (await mayRestart?.()) ?? true;
+    if (!this.#restartsEnabled) return;
+    if (!isAllowed) {
+      this.#timer = setTimeout(() => this.#restart(), 1_000);
+      return;
+    }
     const startedAt = performance.now();
     const pid = this.#tryStart();
-    const { name, waitUntilReady } = this.#options;
     if (pid === undefined || !waitUntilReady) return;
     // A rejection is ignored. If the process has died, its exit is reported anyway, and if it is only slow, the nodes
     // report that it is unavailable.

@@ -1,14 +1,10 @@
 import type { Service, ServiceSchema } from "moleculer";
-import {
-  checkHealth,
-  createBulkJob,
-  ensureBulkIndexes,
-  queueDepths,
-} from "#backbone/operations";
+import { createBulkJob, ensureBulkIndexes, queueDepths } from "#backbone/operations";
 import { asMixin } from "#backbone/support";
 import type { DepsOf } from "#shared/contract";
 import { domain } from "#shared/domain/domain";
 import { ensureMinuteIndexes } from "#shared/metrics/minute-recorder";
+import { checkNodeHealth } from "#shared/node/health";
 import * as actions from "./actions/index.ts";
 import { sampleBackupAge } from "./backups.ts";
 import { ops } from "./contract.ts";
@@ -39,7 +35,7 @@ const service = domain(ops, {
   deps: (broker) => ({
     callAsInitiator: createInitiatorCall(broker),
     clock: broker.backbone.clock,
-    health: () => checkHealth(broker),
+    health: () => checkNodeHealth(broker),
     isProduction: broker.backbone.env.NODE_ENV === "production",
     nodes: () => listNodes(broker),
     teams: new Teams(broker.backbone, broker.getLogger("TEAMS")),

@@ -7,9 +7,10 @@ import { dirname, join } from "node:path";
 import type { ServiceBroker } from "moleculer";
 import { NotFoundError } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
-import { checkHealth, type Health, listConsoleFiles } from "#backbone/operations";
+import { type Health, listConsoleFiles } from "#backbone/operations";
 import { createCall, parseAmqpUrls } from "#backbone/support";
 import { LANGUAGE_CODES } from "#shared/languages";
+import { checkNodeHealth } from "#shared/node/health";
 import { isReady } from "#shared/node/readiness";
 import type { Env } from "#shared/settings/env";
 import { MethodNotAllowedError } from "../errors.ts";
@@ -66,7 +67,7 @@ export function buildPages({ broker, isStopping }: PagesOptions): Map<string, Pa
     [
       "/health/ready",
       async (req, res) => {
-        const health = await checkHealth(broker, isStopping());
+        const health = await checkNodeHealth(broker, isStopping());
         // A node that is still starting reports "unavailable", because it may not yet know the other nodes whose
         // services it must call.
         if (!isReady(broker) && health.status !== "stopping")

@@ -2,11 +2,11 @@
 import type { ServiceBroker } from "moleculer";
 import type { Logger } from "#backbone";
 import { newId } from "#backbone/basics";
-import { checkHealth } from "#backbone/operations";
 import { createCall, withLogContext, withoutSpan } from "#backbone/support";
 import { checkAccess } from "#shared/access/access";
 import type { Actor } from "#shared/actor";
 import type { ResultOf } from "#shared/contract";
+import { checkNodeHealth } from "#shared/node/health";
 import { type OverviewPart, ops } from "../../ops/contract.ts";
 import { logUnexpected } from "../log.ts";
 import { toProblemResponse } from "../responses/problem.ts";
@@ -47,7 +47,7 @@ export function createOverviewHub(
   ): Promise<string> => {
     try {
       const value = await (part === "health"
-        ? checkHealth(broker, isStopping())
+        ? checkNodeHealth(broker, isStopping())
         : fetchOverviewPart(broker, part, requestId));
       return sampleFrame(part, { value });
     } catch (error) {

@@ -25,6 +25,14 @@ it("the two minutes begin only when the disk has room", () => {
   expect(listRestarts(120, (check) => ({ hasRoom: check > 100 }))).toEqual([112]);
 });
 
+it("a server whose data may be damaged is restarted after one minute each time", () => {
+  expect(listRestarts(20, () => ({ isSuspect: true }))).toEqual([6, 12, 18]);
+});
+
+it("a new process gets the whole time, whatever the one before it did", () => {
+  expect(listRestarts(30, (check) => ({ pid: check < 10 ? 1 : 2 }))).toEqual([22]);
+});
+
 it.each([
   ["serves clients", () => ({ isServing: true })],
   ["reads its data", (check) => ({ work: { ticks: 0, bytes: check * 5e6 } })],

@@ -50,6 +50,22 @@ describe("SupervisedProcess", () => {
     expect(pids).toEqual([expect.any(Number), undefined, supervised.pid]);
   });
 
+  it("a restart waits until it is allowed", async () => {
+    mock.method(console, "log", () => {});
+    const steps: string[] = [];
+    const supervised = new SupervisedProcess({
+      name: "it",
+      launch: () => (steps.push("launch") === 1 ? spawnScript("") : spawnLongRunning()),
+      mayRestart: async () => steps.push("ask") > 2,
+      log: "/nowhere",
+    });
+    afterTest(() => supervised.stop(1_000));
+    supervised.start();
+    supervised.enableRestarts();
+    await waitFor(() => steps.length === 4, { message: "the restart" });
+    expect(steps).toEqual(["launch", "ask", "ask", "launch"]);
+  });
+
   it("the last log lines show the error instead of Node's internal stack", () => {
     const folder = mkdtempSync(join(tmpdir(), "residents-kept-"));
     afterTest(() => rmSync(folder, { recursive: true }));
