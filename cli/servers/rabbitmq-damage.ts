@@ -62,7 +62,7 @@ export function listLosses(usage: Usage, now: number): string[] {
   const isKnown = ({ vhost, name }: Inventory["queues"][number]): boolean =>
     vhost === "events" && knownOwners.some((owner) => name.startsWith(`${owner}.`));
   const { users = [], queues = [] } = inventory ?? {};
-  return [
+  const losses = [
     ...teams.map((team) => `the login and the queues of the team ${team}`),
     ...(inventory ? [] : ["any users and queues that were added by hand"]),
     ...users
@@ -78,7 +78,8 @@ export function listLosses(usage: Usage, now: number): string[] {
       .filter(({ kind, pausedAt }) => !kind && pausedAt.getTime() < restorableSince)
       .map(
         ({ service }) =>
-          `the events from before ${new Date(restorableSince).toISOString()} that wait for the paused service ${service}`,
+          `the events from before ${new Date(restorableSince).toISOString()} that have waited for the paused service ${service}`,
       ),
   ];
+  return [...new Set(losses)];
 }

@@ -136,8 +136,9 @@ export class RabbitRecovery {
     if (existsSync(join(dir, RESET_REQUEST_FILE))) return this.#setAside();
     if (!isDamaged(this.#wasDiskFull, this.#failedStarts)) return;
     const { env, mongoUrl } = this.#options;
+    const diskFullAt = statSync(join(dir, DISK_FULL_FILE)).mtime;
     const usage = {
-      ...(await loadUsage(await mongoUrl(), env.DB_PREFIX)),
+      ...(await loadUsage(await mongoUrl(), env.DB_PREFIX, diskFullAt)),
       inventory: this.#readInventory(),
       retention: {
         outboxDays: env.OUTBOX_RETENTION_DAYS,

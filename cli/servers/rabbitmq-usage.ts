@@ -1,5 +1,6 @@
 /** Reads the state of the private RabbitMQ's queues, and who uses it. */
 import { MongoClient } from "mongodb";
+import { earlier, HOUR_MS } from "#backbone/basics";
 import { PARKED_QUEUE, readReleases } from "#backbone/operations";
 import { loadMongoTlsFiles } from "#backbone/support";
 import { teamCollection } from "../../services/ops/teams/team.ts";
@@ -47,9 +48,11 @@ export async function fetchInventory(spec: RabbitNodeSpec): Promise<Inventory> {
   };
 }
 
+/** A pause counts even if it has ended since shortly before `diskFullAt`, because its events may still be queued. */
 export async function loadUsage(
   mongoUrl: string,
   prefix: string,
+  diskFullAt: Date,
 ): Promise<Pick<Usage, "services" | "teams" | "pauses">> {
   await using client = new MongoClient(mongoUrl, {
     timeoutMS: REQUEST_TIMEOUT_MS,
@@ -60,6 +63,6 @@ export async function loadUsage(
   return {
     services: releases.map(({ service }) => service),
     teams: await teams.distinct("_id", { isActive: true }),
-    pauses: await findPauses({ client, prefix }),
+    pauses: await findPauses({ client, prefix }, earlier(diskFullAt, HOUR_MS)),
   };
 }

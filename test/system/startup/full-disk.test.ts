@@ -4,6 +4,9 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "@jest/globals";
+import { MongoClient } from "mongodb";
+import { DAY_MS } from "#backbone/basics";
+import { PAUSES } from "#backbone/operations";
 import { npmStart } from "#harness/npm-start";
 import { ADMIN, Rest } from "#harness/product";
 import { ROOT } from "#harness/root";
@@ -122,10 +125,27 @@ it("RabbitMQ waits for room, its damaged data are set aside, and a queued event 
   );
 });
 
-it("with another team, health and doctor name the command and the loss, and only the command sets the data aside", async () => {
+it("with another team and an old pause, health and doctor name the command and the loss, and only the command sets the data aside", async () => {
   const { start, find, fill, free, killRabbit, damage, command } =
     await startOnSmallDisk();
   expect(command("team", "visits", "--consumes", "ticket.created").status).toBe(0);
+  await using client = new MongoClient(start.run().mongoUrl);
+  const now = Date.now();
+  await client
+    .db("app_relay")
+    .collection(PAUSES)
+    .insertMany([
+      {
+        service: "search",
+        pausedAt: new Date(now - 9 * DAY_MS),
+        resumedAt: new Date(now),
+      },
+      {
+        service: "ai",
+        pausedAt: new Date(now - 9 * DAY_MS),
+        resumedAt: new Date(now - DAY_MS),
+      },
+    ]);
   expect(command("reset-rabbitmq")).toEqual({
     status: 1,
     output: expect.stringContaining("nothing was changed"),
@@ -137,14 +157,17 @@ it("with another team, health and doctor name the command and the loss, and only
   free();
   const expectEvent = await addBuilding(await logIn(start));
   const remedy =
-    "`npm run reset-rabbitmq` starts it empty, which loses the login and the queues of the team visits";
+    /`npm run reset-rabbitmq` starts it empty, which loses the login and the queues of the team visits, the events from before \S+ that have waited for the paused service search(\.|$)/;
   await start.said(remedy, DEADLINE_MS);
   expect((await fetchReadiness(start.run().url)).problems).toContainEqual(
-    expect.objectContaining({ code: "rabbitmq_unavailable", remedy }),
+    expect.objectContaining({
+      code: "rabbitmq_unavailable",
+      remedy: expect.stringMatching(remedy),
+    }),
   );
   expect(command("doctor")).toEqual({
     status: 1,
-    output: expect.stringContaining(remedy),
+    output: expect.stringMatching(remedy),
   });
   expect(find("mnesia.damaged-*")).toEqual([]);
 

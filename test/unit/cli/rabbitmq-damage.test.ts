@@ -95,7 +95,7 @@ describe("listLosses", () => {
 
   it("a pause that is older than the outbox's retention loses its earliest events", () => {
     expect(list({ pauses: [pause(8)] })).toEqual([
-      "the events from before 2027-01-03T13:00:00.000Z that wait for the paused service tickets",
+      "the events from before 2027-01-03T13:00:00.000Z that have waited for the paused service tickets",
     ]);
   });
 

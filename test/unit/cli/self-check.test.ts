@@ -1,7 +1,11 @@
 /** Tests which faults the self-check finds, and when it e-mails the administrators. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { HOUR_MS, MINUTE_MS } from "#backbone/basics";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "#backbone/basics";
 import {
+  createChecks,
   findBackupFaults,
   findOutageFaults,
   findProgressFaults,
@@ -13,6 +17,9 @@ import {
   markReported,
   trackFaults,
 } from "../../../cli/self-check/tracking.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+
+const afterTest = deferPerTest();
 
 /**
  * Simulates one self-check per minute, and returns the e-mails as `{minute} begun` or `{minute} ended`.
@@ -40,6 +47,23 @@ function listMails(timeline: string, code = "disk_low"): string[] {
 const quiet = (minutes: number): string => "-".repeat(minutes);
 
 describe("e-mails to administrators", () => {
+  it("reports RabbitMQ's damaged data, and for a day that they were set aside", async () => {
+    const dataDir = mkdtempSync(join(tmpdir(), "self-check-"));
+    afterTest(() => rmSync(dataDir, { recursive: true }));
+    const path = (name) => join(dataDir, "rabbitmq", name);
+    const check = (now = Date.now()) =>
+      createChecks({ dataDir })["RabbitMQ data"]({ now });
+    expect(await check()).toEqual([]);
+    mkdirSync(path("mnesia.damaged-1"), { recursive: true });
+    writeFileSync(path("set-aside"), "");
+    expect(await check()).toMatchObject([
+      { detail: expect.stringContaining("mnesia.damaged-1") },
+    ]);
+    expect(await check(Date.now() + 2 * DAY_MS)).toEqual([]);
+    writeFileSync(path("damage.json"), '{"message":"It is damaged","remedy":"reset it"}');
+    expect(await check()).toMatchObject([{ detail: "It is damaged; remedy: reset it." }]);
+  });
+
   it("reports a paused consumer only after an hour", () => {
     const problems = [{ code: "paused", subject: "ai.q" }];
     expect(findProgressFaults({ problems, dependencies: { relay: {} } })).toEqual(
