@@ -17,7 +17,12 @@ import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { isLinux, itUnless } from "../../support/linux.ts";
 
 const DEADLINE_MS = 300_000;
-const SETTINGS = { PORT: "0", METRICS_PORT: "0", ADMIN_PASSWORD: ADMIN.password };
+const SETTINGS = {
+  PORT: "0",
+  METRICS_PORT: "0",
+  ADMIN_PASSWORD: ADMIN.password,
+  RELAY_SWEEP_MS: "2000",
+};
 const it = itUnless(
   isLinux && process.getuid?.() === 0 ? undefined : "a tmpfs needs root on Linux",
 );
@@ -184,9 +189,8 @@ it("a queue whose segment is damaged is recovered too, although RabbitMQ boots",
   await start.said("RabbitMQ: waiting for 300 MB");
   damage("quorum/*/*");
   free();
-  const expectEvent = await addBuilding(await logIn(start));
   await start.said("so they were moved to", DEADLINE_MS);
-  await expectEvent();
+  await (await addBuilding(await logIn(start)))();
 });
 
 it("a later start sets damaged data aside only if the disk has been full", async () => {
