@@ -89,7 +89,7 @@ describe("Markdown pages", () => {
       .filter((path) => /(^|\/)package\.json$/.test(path))
       .flatMap((path) => Object.keys(JSON.parse(read(path)).scripts ?? {}));
     const extractScriptNames = (text: string): string[] =>
-      [...text.matchAll(/npm run ([a-z:]+)/g)].map(([, name = ""]) => name);
+      [...text.matchAll(/npm run ([a-z][a-z:-]*)/g)].map(([, name = ""]) => name);
     expect(findInvalid(extractScriptNames, (name) => scripts.includes(name))).toEqual([]);
   });
 });
