@@ -61,7 +61,7 @@ export const listBodyHashes = async (
 
 /**
  * Returns up to three hashes of a message body. Two bodies count as the same event if they have a hash in common:
- * - The hash of all fields except the event id. Release 1.4.0 compares only this hash.
+ * - The hash of all fields except the event id. Dead letters that release 1.4.0 stored have only this hash.
  * - The hash of the type, version and payload, so that a different timestamp doesn't matter. It is left out if the
  *   body's timestamp is invalid, so that a message with a repaired timestamp counts as different.
  * - The first hash again, but with the parameter `timestamp` in place of the body's own.

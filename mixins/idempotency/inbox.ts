@@ -27,7 +27,7 @@ export interface InboxEntry {
   /** `ignored` means that the event has reached the queue, but no handler has run for it. */
   result: "handled" | "ignored";
   /**
-   * Why the event was ignored. Nodes of release 1.0.0 store no reason.
+   * Why the event was ignored. Entries that release 1.0.0 stored have no reason.
    * - `condition`: the handler's `when` has rejected the event.
    * - `no handler`: the node had no handler for the event's type.
    * - `in no outbox`: there was no handler, and the event can't be sent again, because no outbox has it.

@@ -11,7 +11,7 @@ import { SetupError } from "../util/errors/setup-error.ts";
 
 export const SERVICES = "services";
 
-/** The stored entry of one service. Nodes with release 1.0.0 of the library write only the `_id`. */
+/** The stored entry of one service. An entry that release 1.0.0 of the library stored has only the `_id`. */
 interface ServiceDoc {
   /** The service's name. */
   _id: string;

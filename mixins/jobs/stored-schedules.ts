@@ -33,7 +33,7 @@ export interface ScheduleDoc {
    * write conflict with a node that is creating a regular job at the same moment.
    */
   retried?: number;
-  /** The service that has the schedule. Release 1.4.0 doesn't write this field, nor any of the fields below. */
+  /** The service that has the schedule. Schedules that release 1.4.0 stored lack this field, and all fields below. */
   service?: string;
   /** The name of the job type as the application has declared it. */
   kind?: string;

@@ -1,7 +1,6 @@
 /**
  * Defines how events with a future `dueAt` are stored. They wait in a separate collection, and a node of their service
- * moves them into the outbox when they are due. So the relay needs no support for delays, and a relay of an earlier
- * release can't publish them too early.
+ * moves them into the outbox when they are due. So the relay needs no support for delays.
  */
 import type { Db } from "mongodb";
 import type { OutboxRow } from "./row.ts";

@@ -48,7 +48,7 @@ export interface OutboxRow extends SendableRow {
   /** The ids of further such people, if the contract has `alsoOf`. */
   otherPeople?: string[];
   /**
-   * The time of publication. Only earlier releases set it. The current relay leaves the row unchanged, and records the
+   * The time of publication. Only rows of earlier releases have it. The relay leaves the row unchanged, and records the
    * publication in a separate document, a receipt.
    */
   publishedAt?: Date | null;

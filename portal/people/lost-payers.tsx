@@ -1,6 +1,6 @@
 /**
- * Warns about flats that have lost their owner or tenant. An earlier release removed such a person from the flat when
- * they deleted their user account.
+ * Warns about flats that have lost their owner or tenant. In data of earlier releases, a person who has deleted their
+ * user account is missing from the flat.
  */
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";

@@ -49,8 +49,8 @@ export interface UserDoc {
   timeZone: string;
   emailVerifiedAt: Date | null;
   /**
-   * The id that a verification token must contain. Only releases up to 1.7.0 write it, whenever they overwrite an
-   * unverified account's password.
+   * The id that a verification token must contain. Only accounts of releases up to 1.7.0 have it, if their password was
+   * overwritten while they were unverified.
    */
   registrationId?: string;
   /** The account's authenticator app. If it is null or absent, the password alone is enough to log in. */
@@ -65,8 +65,8 @@ export interface UserDoc {
   /** When the user was last told by e-mail that somebody had registered their address again. */
   registeredAgainAt?: Date;
   /**
-   * What releases up to 1.7.0 write instead of `registeredAgainAt`. In an unverified account, it shows that they have
-   * overwritten the password.
+   * What accounts of releases up to 1.7.0 have instead of `registeredAgainAt`. In an unverified account, it shows that
+   * the password was overwritten.
    */
   repeatedAt?: Date;
   roles: RoleGrant[];

@@ -25,7 +25,7 @@ const unit = {
   version,
 };
 const residency = { residencyId: Id, userId: Id, unitId: Id, buildingId: Id };
-/** The unit's name is optional, because nodes of earlier releases don't send it. */
+/** The unit's name is optional, because stored events of earlier releases don't have it. */
 const unitName = Type.Optional(Type.String());
 const actorAndVersion = { actorId: Type.String(), version };
 const ChangedFields = Type.Array(Type.String(), {

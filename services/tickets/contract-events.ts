@@ -101,7 +101,7 @@ const watcherIds = Type.Optional(
   }),
 );
 
-/** The reporter's id. It is optional because earlier releases don't send it. */
+/** The reporter's id. It is optional because stored events of earlier releases don't have it. */
 const reporterId = Type.Optional(nullable(Id));
 
 const isBulk = Type.Optional(
@@ -111,8 +111,8 @@ const isBulk = Type.Optional(
 );
 
 /**
- * The ticket's title, so that a notification can name the problem. It is optional because earlier releases don't send
- * it.
+ * The ticket's title, so that a notification can name the problem. It is optional because stored events of earlier
+ * releases don't have it.
  */
 const title = Type.Optional(Type.String());
 const erasableTitle = { personal: { of: "reporterId", blank: { title: "" } } } as const;

@@ -69,7 +69,7 @@ async function separateDuplicate(
   duplicate: TicketDoc,
   mainTicket: TicketDoc,
 ): Promise<void> {
-  // Earlier releases did not copy later assignments to the duplicates, so the assignee is copied here too.
+  // A duplicate that an earlier release has stored may lack a later assignment, so the assignee is copied here too.
   const assigneeId = mainTicket.assigneeId ?? duplicate.assigneeId;
   const ticket = await reactivateTicket(
     tx,

@@ -154,7 +154,7 @@ describe("calls that a stopping node rejects", () => {
     });
     await Promise.all([old.start(), newNode.start()]);
     gateway.held = [];
-    // Calls Moleculer's own `stop`, which doesn't wait for the other nodes, as a node of release 1.3.0 did.
+    // Calls Moleculer's own `stop`, which doesn't wait for the other nodes.
     const stopped = ServiceBroker.prototype.stop.call(old.broker);
     afterTest(() => {
       released.resolve();

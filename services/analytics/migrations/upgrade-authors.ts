@@ -9,7 +9,7 @@ import { events } from "../repository.ts";
 
 /**
  * A migration that links logged events to the authors of their reasons and titles, and erases the texts of the authors
- * who have already deleted their accounts. Releases up to 1.7.0 did not treat these texts as personal data.
+ * who have already deleted their accounts. Events that releases up to 1.7.0 have logged lack this link.
  */
 export const upgradeAuthors: Migration = async (db, logger) => {
   const registry = createRegistry([community, marketplace, tickets]);

@@ -3,7 +3,7 @@ import type { EventName } from "#shared/contract";
 import type { EventDoc } from "../event-doc.ts";
 import { events } from "../repository.ts";
 
-/** The events that have the ticket's title since release 1.7.0. */
+/** The events that can have the ticket's title. */
 const EVENT_TYPES: readonly EventName[] = [
   "ticket.assigned",
   "ticket.escalated",
@@ -16,8 +16,7 @@ const EVENT_TYPES: readonly EventName[] = [
 
 /**
  * A migration that sets `personId` to the ticket's reporter on logged events that contain a ticket's title, so that
- * deleting the reporter's account erases the title. During an upgrade, a node of release 1.6.0 logs these events
- * without `personId`, because it does not know that they hold personal data.
+ * deleting the reporter's account erases the title. The events that release 1.6.0 has logged have no `personId`.
  */
 export const upgradeTicketTitles: Migration = async (db, logger) => {
   async function linkToReporters(batch: readonly EventDoc[]): Promise<void> {

@@ -79,8 +79,8 @@ export function isMispriced(
 ): boolean {
   const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
   const price = priceDays(unitId, period);
-  // Allows a rounding difference of one cent (minor unit) if the invoice covers only part of a period. Earlier releases
-  // rounded the period's amount before they prorated it.
+  // Allows a rounding difference of one cent (minor unit) if the invoice covers only part of a period. In invoices of
+  // earlier releases, the period's amount is rounded before it is prorated.
   const tolerance = countDays(period) < countDays(periodSpan) ? 1 : 0;
   const confirmed = invoice.confirmedNotes ?? NO_CONFIRMED_NOTES;
   const charged = total - credited + rebate + confirmed.discount;

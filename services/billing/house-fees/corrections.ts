@@ -150,10 +150,10 @@ export async function loadNewestRuns(
 }
 
 /**
- * Returns the corrections for the wrong fee invoices in the scopes.
- * A new amount in the fee plan leads to corrections only if `runId` selects one period's invoices. Otherwise a raise
- * would be charged for all past periods, because release 1.0.0 did not store from when an amount applies. So without
- * `runId`, a new payer takes over an invoice's days at the invoiced price.
+ * Returns the corrections for the wrong fee invoices in the scopes. A new amount in the fee plan leads to corrections
+ * only if `runId` selects one period's invoices. Otherwise a raise would be charged for all past periods, because plans
+ * that release 1.0.0 stored don't say from when an amount applies. So without `runId`, a new payer takes over an
+ * invoice's days at the invoiced price.
  */
 export async function findCorrections(
   source: DbOrTx,

@@ -17,8 +17,8 @@ export type FeeUnitChange = { unitId: string } & Partial<
 >;
 
 /**
- * Returns the history of a unit's share or area. A history that doesn't end in the current value is ignored, because a
- * node of an earlier release has then changed the value without updating the history.
+ * Returns the history of a unit's share or area. A history that doesn't end in the current value is ignored, because an
+ * earlier release has then stored the value without updating the history.
  */
 export function getMeasureHistory(
   unit: FeeUnitDoc | undefined,

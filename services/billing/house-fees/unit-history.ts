@@ -87,7 +87,7 @@ export function splitIntoSegments(
     );
     if (from !== null) return from;
     // An added unit counts from the day on which it was entered, or from its first invoiced day if that is earlier.
-    // Earlier releases charged a new unit for past periods too, and those invoices must stay valid.
+    // Invoices of earlier releases can cover periods before the unit was entered, and they must stay valid.
     if (isAdded && !isSplitByShares) return [enteredOn, ...invoicedStarts].sort()[0];
     if (isAdded && invoicedStarts.length > 0) return "";
     if (isSplitByShares || invoicedStarts.length > 0) return getStartDay(change);
@@ -185,8 +185,8 @@ export function withDaysInUse(
 
 /**
  * Returns the payers who have an invoice for the unit, but have since been deleted from the unit's residents. Deleting
- * a person doesn't cancel their debt, so they remain the payer for invoiced days that nobody else pays for. Earlier
- * releases also deleted all residents of a removed unit.
+ * a person doesn't cancel their debt, so they remain the payer for invoiced days that nobody else pays for. In data of
+ * earlier releases, a removed unit has no residents at all.
  */
 function listDeletedHolders(
   { holders, joint: jointHolders = [], isRetired }: BillableUnit,

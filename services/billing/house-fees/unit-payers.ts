@@ -143,9 +143,9 @@ function separateSellers(
 }
 
 /**
- * Reconstructs the payers of a removed unit from its invoices, because releases up to 1.2.0 deleted a removed unit's
- * residents. The last invoiced owner is assumed to pay until the unit's removal. The last invoiced tenant is assumed to
- * do so only if no later period was invoiced before the removal.
+ * Reconstructs the payers of a removed unit from its invoices, because a removed unit has no residents in data of
+ * releases up to 1.2.0. The last invoiced owner is assumed to pay until the unit's removal. The last invoiced tenant is
+ * assumed to do so only if no later period was invoiced before the removal.
  */
 function listHoldersFromInvoices(
   { holders, joint: jointHolders }: Payers,

@@ -151,7 +151,7 @@ async function checkPage(
     const paymentRefunds = pageRefunds.filter(({ paymentId }) => paymentId === _id);
     const earning = pageEarnings.find(({ _id }) => _id === paymentUse.jobId);
     const now = deps.clock();
-    // Release 1.7.0 only noted that an operator had paid the provider, so the payout is booked now.
+    // Data of release 1.7.0 have only a note that an operator has paid the provider, so the payout is booked here.
     if (isProviderPaidByHand && computeUnpaidEarning(payment, paymentUse, earning, now))
       await store.inTransaction(async (tx) => {
         const currentPayment = await payments(tx).findOne({ _id });

@@ -1,6 +1,6 @@
 /**
- * Finds payers who probably have two payer accounts. Up to release 1.2.0, correcting a name or a joint owner's address
- * created a second account. Up to release 1.3.0, two simultaneous requests could do so too.
+ * Finds payers who probably have two payer accounts. Data of releases up to 1.3.0 can have a second account from a
+ * corrected name, a joint owner's corrected address, or two simultaneous requests.
  */
 import type { Db } from "mongodb";
 import type { Static } from "typebox";

@@ -9,8 +9,8 @@ import { items } from "./repository.ts";
 export const REVISE_KIND = "revise-account";
 
 /**
- * Matches the reminder fees of earlier releases, which have no `feeOf`. Those releases never checked a fee again, so
- * each such fee is checked once, however old it is.
+ * Matches the reminder fees of earlier releases, which have no `feeOf`. Such a fee has never been checked, so it is
+ * checked once, however old it is.
  */
 const UNREVISED_FEE_FILTER = {
   feeOf: { $exists: false },

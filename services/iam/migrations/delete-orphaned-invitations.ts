@@ -4,8 +4,8 @@ import { staffInvitations } from "../invitations/staff-invitations.ts";
 import { users } from "../repository.ts";
 
 /**
- * A migration that deletes invitations whose sender no longer manages the building or has deleted their account.
- * Earlier releases kept such invitations.
+ * A migration that deletes invitations whose sender no longer manages the building or has deleted their account. Only
+ * data of earlier releases contain such invitations.
  */
 export async function deleteOrphanedInvitations(db: Db): Promise<void> {
   for await (const { _id, invitedBy, buildingId } of staffInvitations(db).find()) {

@@ -62,7 +62,7 @@ export const markBuildingOrders: Migration = async (db, logger) => {
     await quotes(db).updateMany({ _id: orderIds }, markUpdate);
   }
   await upgradeDocuments(quotes(db).find(PRIVATE_ORDERS), upgrade, logger);
-  // A node of an earlier release creates an unmarked job even if the quote is already marked, so such jobs are marked
+  // A job that an earlier release has stored can be unmarked although its quote is marked, so such jobs are marked
   // here.
   await jobs(db).updateMany(
     { ...PRIVATE_ORDERS, $or: [{ onAccount: true }, { ticketId: { $ne: null } }] },

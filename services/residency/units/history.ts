@@ -70,8 +70,8 @@ export const appendUseChange = (
 });
 
 /**
- * Returns the history of the unit's share. A history that doesn't end in the current share is ignored, because a node
- * of an earlier release has then changed the share without updating the history.
+ * Returns the history of the unit's share. A history that doesn't end in the current share is ignored, because an
+ * earlier release has then stored the share without updating the history.
  */
 export const getShareHistory = ({
   share,

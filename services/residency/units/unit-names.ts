@@ -9,8 +9,8 @@ export async function ensureUnitNameIndex(db: Db): Promise<void> {
       key: { buildingId: 1, nameKey: 1 },
       name: "key_in_building",
       unique: true,
-      // The index is partial, because nodes of an earlier release may still create units without a key during an
-      // upgrade. The migration adds their keys later.
+      // The index is partial, because units of earlier releases have no key until the migration has run, and indexes
+      // are built before that.
       partialFilterExpression: { nameKey: { $exists: true } },
     },
   ]);

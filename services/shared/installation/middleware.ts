@@ -29,9 +29,8 @@ export function omittedServicesMiddleware(
           );
       });
     },
-    // Removes the queues of omitted services that have never run. The command-line console (REPL) of release 1.3.0
-    // declared the queues of all services, even omitted ones. Nobody consumes those queues, so they would keep filling
-    // up.
+    // Removes the queues of omitted services that have never run. An installation that has run release 1.3.0 can have
+    // such queues. Nobody consumes them, so they would keep filling up.
     async started(broker: ServiceBroker) {
       const { declarations, settings } = broker.backbone;
       if (!declarations.hasServices || !settings.hasAmqp) return;

@@ -64,8 +64,8 @@ export function readinessMiddleware({ joinMs = JOIN_TIMEOUT_MS } = {}): Middlewa
 
 /**
  * Retries a call on another node if a stopping node has rejected it. This is safe, because the rejected call has not
- * run. It happens if this node was too busy to notice the shutdown in time, or if the stopping node runs release 1.3.0,
- * which doesn't wait for its callers. Calls with a stream or a fixed target node are not retried.
+ * run. It happens if this node was too busy to notice the shutdown in time. Calls with a stream or a fixed target node
+ * are not retried.
  */
 function retryOnAnotherNode(ctx: Context, error: unknown): Promise<unknown> {
   const { broker, nodeID, action, options } = ctx;

@@ -1,6 +1,6 @@
 /**
  * A migration that erases the caller's name and phone number from tickets whose reporter has deleted their account.
- * Releases up to 1.8.0 kept them.
+ * Tickets of releases up to 1.8.0 still have them.
  */
 import type { Db } from "mongodb";
 import { tickets } from "../repository.ts";

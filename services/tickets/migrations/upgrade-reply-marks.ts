@@ -37,8 +37,7 @@ export async function backfillAwaitsReply(
     { hint },
   );
   await upgradeDocuments(unfinishedTickets, correctBatch, logger);
-  // Clear the flag on closed and cancelled tickets. During an upgrade, a node of an earlier release may have closed a
-  // ticket without clearing it.
+  // Clear the flag on closed and cancelled tickets. A ticket that an earlier release has closed may still have it.
   await tickets(db).updateMany(
     { awaitsReply: true, status: { $in: FINAL_STATUSES } },
     { $set: { awaitsReply: false } },

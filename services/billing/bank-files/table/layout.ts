@@ -4,8 +4,8 @@ import type { TableReport } from "#shared/tables/schemas";
 const KEY_COLUMNS = ["day", "name", "payer", "payee", "iban", "text"];
 
 /**
- * Marks the layouts of release 2.0.0 and later. Earlier releases read less of a payment's text from the same columns,
- * and so computed other keys. Their nodes see another layout here, and reject an overlapping file.
+ * Marks the layouts of release 2.0.0 and later. Transfers of earlier releases have less of a payment's text from the
+ * same columns, and so have other keys. Nodes of 1.9.0 see another layout here, and reject an overlapping file.
  */
 export const LAYOUT_PREFIX = "v2 ";
 
