@@ -11,7 +11,13 @@ export interface Reply {
   body: any;
 }
 
-const agent = new Agent({ keepAlive: true, maxSockets: 4_096 });
+export const MAX_CONNECTIONS = 500;
+
+const agent = new Agent({
+  keepAlive: true,
+  maxSockets: MAX_CONNECTIONS,
+  maxFreeSockets: MAX_CONNECTIONS,
+});
 
 /** Sends a JSON POST request with as little overhead as possible, so that the load generator is not the bottleneck. */
 export function post(url: string, token: string, payload: object): Promise<Reply> {
@@ -44,6 +50,15 @@ export function post(url: string, token: string, payload: object): Promise<Reply
     );
     req.end(body);
   });
+}
+
+/**
+ * Opens all connections in advance, like the pool of a proxy. Node.js accepts only one connection in each turn of its
+ * event loop, so under overload new connections would wait in the kernel, where the gateway can't reject their requests.
+ */
+export async function openConnections(origin: string): Promise<void> {
+  const open = (): Promise<Reply> => post(`${origin}/api/v1/unknown`, "", {});
+  await Promise.all(Array.from({ length: MAX_CONNECTIONS }, open));
 }
 
 /**

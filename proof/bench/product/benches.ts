@@ -6,6 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { percentile, readRssMb } from "#harness/figures";
 import { lazy } from "#shared/flow/lazy";
 import type { Bench, Figures, Goal } from "../lib/bench.ts";
+import { MAX_CONNECTIONS } from "../lib/load.ts";
 import { getFigure } from "../lib/summary.ts";
 import { CURRENT_CODE } from "./checkout.ts";
 import type { ResourceUsage } from "./installation.ts";
@@ -157,7 +158,7 @@ const getOwnFigure =
 
 export const overload: Bench = {
   id: "overload",
-  title: `For ${OVERLOAD_SECONDS} seconds, residents offer ${OVERLOAD_FACTOR} times as many tickets as a burst has just completed. Nobody repeats a failed request. "accepted" counts until the last response, and "completed" until the last effect`,
+  title: `For ${OVERLOAD_SECONDS} seconds, residents offer ${OVERLOAD_FACTOR} times as many tickets as a burst has just completed, over ${MAX_CONNECTIONS} connections that are already open. Nobody repeats a failed request. "accepted" counts until the last response, and "completed" until the last effect`,
   units: {
     accepted: "tickets/s",
     completed: "tickets/s",

@@ -8,7 +8,7 @@ import { JOBS } from "#backbone/operations";
 import { DELIVER_JOB_KIND } from "../../../services/notifications/delivery/deliver.ts";
 import { documentsName } from "../../../services/search/generation.ts";
 import { TokenRefresher } from "../lib/access-token.ts";
-import { post, type Reply, runAtSteadyRate } from "../lib/load.ts";
+import { openConnections, post, type Reply, runAtSteadyRate } from "../lib/load.ts";
 import type { Installation } from "./installation.ts";
 
 const BUILDING_COUNT = 4;
@@ -108,6 +108,7 @@ export class Workload {
 
   /** Offers tickets at a steady rate that may be too high, and counts the requests that fail. None is repeated. */
   async offer(perSecond: number, seconds: number): Promise<OfferResult> {
+    await openConnections(this.installation.rest.url);
     const startedAt = Date.now();
     const durations: number[] = [];
     const failedTitles: string[] = [];
