@@ -103,7 +103,7 @@ export function renderLimitsPage(contracts: readonly Contract[]): string {
     ],
     [
       "Slow writes to one service, such as tickets",
-      `${MAX_SLOW_WRITES} that have taken over ${readGatewaySettings(readEnv({})).slowWriteMs / 1_000} s (a twentieth of \`REQUEST_TIMEOUT_MS\`), not counting files`,
+      `${MAX_SLOW_WRITES} that have taken over ${readGatewaySettings(readEnv({})).slowWriteMs / 1_000} s (4 % of \`REQUEST_TIMEOUT_MS\`), not counting files`,
       "New writes get 503 `OVERLOADED`.",
     ],
     ["Nesting of JSON", `${MAX_DEPTH} levels`, INVALID_INPUT],

@@ -18,7 +18,7 @@ export interface GatewaySettings {
   noticeMs: number;
   /** How long a shutdown then waits for running requests. It is the request timeout plus a short margin. */
   drainMs: number;
-  /** After this time, a running write counts as a sign of overload. It is a twentieth of the request timeout. */
+  /** After this time, a running write counts as a sign of overload. It is 4 % of the request timeout. */
   slowWriteMs: number;
   /** The rate limits, in requests per minute. 0 means no limit. */
   limits: {
@@ -54,7 +54,7 @@ export function readGatewaySettings(env: Env): GatewaySettings {
     hstsSeconds: env.HSTS_SECONDS,
     noticeMs: env.DRAIN_NOTICE_MS,
     drainMs: env.REQUEST_TIMEOUT_MS + RESPONSE_MARGIN_MS,
-    slowWriteMs: env.REQUEST_TIMEOUT_MS / 20,
+    slowWriteMs: env.REQUEST_TIMEOUT_MS / 25,
     // If `RATE_LIMIT_PER_MINUTE` is 0, the limit for logins is disabled too.
     limits: {
       perIp,

@@ -6,7 +6,7 @@ import { recogniseDangers } from "#shared/danger/recognise";
 import { type Route, takesFile } from "../routes.ts";
 
 /** A service is overloaded while this many of its writes are slow. */
-export const MAX_SLOW_WRITES = 50;
+export const MAX_SLOW_WRITES = 25;
 
 type Params = Readonly<Record<string, unknown>>;
 
