@@ -1,5 +1,6 @@
 /** Makes the usual ways to call moleculer-runner work, or say what to use instead. */
 import type { Middleware, ServiceBroker } from "moleculer";
+import { getField } from "#backbone/basics";
 import { asMiddleware } from "#backbone/support";
 
 export const runnerMiddleware = (): Middleware =>
@@ -18,11 +19,10 @@ export const runnerMiddleware = (): Middleware =>
       );
     },
     async started(broker: ServiceBroker) {
-      if (
-        "runner" in broker &&
-        broker.runner &&
-        !broker.backbone.declarations.hasServices
-      )
+      // The runner of `npm run repl` is given no services on purpose.
+      const paths = getField(broker.runner, "servicePaths") as string[] | undefined;
+      const namesServices = paths && (paths.length > 0 || process.env.SERVICEDIR);
+      if (namesServices && !broker.backbone.declarations.hasServices)
         broker.logger.warn(
           "No service was loaded, because moleculer-runner searches a folder only for JavaScript files; remedy: name a file, such as services/tickets/tickets.service.ts, or use npm run service.",
         );

@@ -191,6 +191,11 @@ describe("import rules", () => {
     ).toEqual([]);
   });
 
+  it("cli/ does not import moleculer.config.ts, which imports it", () => {
+    const isConfig = ({ to }) => to === "moleculer.config.ts";
+    expect(formatImports(loadImports("cli").filter(isConfig))).toEqual([]);
+  });
+
   it("no file in cli/ imports from a higher layer of cli/", () => {
     const order =
       "terminal system installation servers demo model teams backup supervisor init doctor self-check commands";
