@@ -1,20 +1,20 @@
 import { fileURLToPath } from "node:url";
-import { switchNode } from "./test/support/jest/switch-node.mjs";
+import vm from "node:vm";
+import { restart } from "./test/support/jest/restart.mjs";
 
-// Switches to the project's own Node 24 if necessary, because an editor starts Jest with the system's Node, which may
-// be too old for this code.
-if (Number.parseInt(process.versions.node, 10) < 24)
-  await switchNode(fileURLToPath(new URL("node_modules/.bin/node", import.meta.url)));
+// Jest loads ES modules only with Node's flag, and an editor starts Jest with the system's Node, which may be too old.
+if (!vm.SourceTextModule || Number.parseInt(process.versions.node, 10) < 24)
+  await restart(fileURLToPath(new URL("node_modules/.bin/node", import.meta.url)), [
+    "--experimental-vm-modules",
+    "--disable-warning=ExperimentalWarning",
+  ]);
 
-/**
- * Jest's configuration. It has no transform, because Node loads the tests directly as ES modules and strips their
- * types.
- */
 export default {
+  // Without a transform, Jest strips the types as Node does.
   transform: {},
-  testEnvironment: "<rootDir>/test/support/jest/environment.cjs",
+  extensionsToTreatAsEsm: [".ts"],
+  setupFilesAfterEnv: ["<rootDir>/test/support/jest/setup.ts"],
   runner: "<rootDir>/test/support/jest/runner.cjs",
-  runtime: "<rootDir>/test/support/jest/runtime.cjs",
   testSequencer: "<rootDir>/test/support/jest/sequencer.cjs",
   testMatch: ["<rootDir>/test/**/*.test.ts"],
   // Jest must not scan these folders: the benchmarks keep a copy of the library in `.data/shops`, and the manual's

@@ -3,6 +3,7 @@
  * change stream, publishes rows, stores receipts for them, sweeps the outbox for missed rows, and saves its position.
  */
 
+import { cloneDeep } from "mingo/util";
 import { FORGET_TOKEN_UPDATE } from "#backbone/operations";
 import type { Outcome } from "../../mixins/amqp/unconfirmed.ts";
 import { type OutboxRow, REJECTED_ROWS } from "../../mixins/outbox/row.ts";
@@ -405,7 +406,7 @@ export class LeaderTerm {
         });
       case "rows":
         return this.#queryForSweep(() =>
-          structuredClone(
+          cloneDeep(
             [...store.outbox.values()].filter(
               (row) =>
                 step.ids.includes(row._id) &&
@@ -486,7 +487,7 @@ export class LeaderTerm {
     const cursorRows = this.#cursors.get(filter);
     if (cursorRows) return this.#resumeSweep(cursorRows.shift());
     this.#queryForSweep(() => {
-      const rows = structuredClone(store.find(filter));
+      const rows = cloneDeep(store.find(filter));
       this.#cursors.set(filter, rows);
       return rows.shift();
     });

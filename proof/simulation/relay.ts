@@ -2,6 +2,7 @@
  * Simulates a relay process, which publishes outbox rows while it holds the lease. Its decisions come from the
  * production code.
  */
+import { cloneDeep } from "mingo/util";
 import {
   buildAcquireFilter,
   buildAcquireUpdate,
@@ -84,7 +85,7 @@ export class SimRelay implements Caller {
     network.request(
       this,
       () =>
-        structuredClone(
+        cloneDeep(
           store.updateLease(
             buildAcquireFilter(holder),
             buildAcquireUpdate(holder, LEASE_MS),

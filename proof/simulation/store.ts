@@ -2,6 +2,7 @@
  * Simulates the parts of MongoDB that the library uses: documents, one oplog, atomic operations, and a server clock
  * that may jump. It runs the library's real filters and updates with mingo, which interprets MongoDB's query language.
  */
+
 import { Aggregator } from "mingo/aggregator";
 import { Context } from "mingo/core";
 import { $add, $literal, $lte } from "mingo/operators/expression";
@@ -9,6 +10,7 @@ import { $set } from "mingo/operators/pipeline";
 import { $eq, $exists, $expr, $gt, $in, $not, $or } from "mingo/operators/query";
 import { Query } from "mingo/query";
 import { update } from "mingo/updater";
+import { cloneDeep } from "mingo/util";
 import { LEASE_ID } from "#backbone/operations";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import type { RowChange } from "../../mixins/relay/row-updates.ts";
@@ -95,7 +97,7 @@ export class SimStore {
   insert(row: OplogEntry): void {
     if (isRow(row)) {
       if (!this.arrivals.has(row._id)) this.writeUncommitted(row);
-      this.outbox.set(row._id, structuredClone(row));
+      this.outbox.set(row._id, cloneDeep(row));
     }
     this.oplog.push(row);
   }

@@ -55,6 +55,7 @@ export async function runJest({
     code = await execute(
       process.execPath,
       [
+        "--experimental-vm-modules",
         "--disable-warning=ExperimentalWarning",
         // Enlarges V8's heap area for new objects, so that garbage collections are less frequent. Jest's workers
         // inherit these flags.

@@ -2,6 +2,8 @@
  * Provides the server resources of a test environment ("world"): a RabbitMQ vhost, and one MongoDB database for each
  * service. The names of these databases share a prefix.
  */
+import { randomInt } from "node:crypto";
+import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import amqp from "amqplib";
 import type { MongoClient } from "mongodb";
 import { isAlive } from "../../cli/system/processes.ts";
@@ -37,10 +39,29 @@ export const createResources: AcquireResources = async (client, servers) => {
 };
 
 const POOLED_PREFIX_PATTERN = "kept(\\d+)x\\d+";
-/** The databases and vhosts that this process has released, and can reuse. */
-const resourcePool: WorldResources[] = [];
-let prefixCount = 0;
-const createPrefix = (): string => `kept${process.pid}x${prefixCount++}`;
+const createPrefix = (): string => `kept${process.pid}x${randomInt(1e9)}`;
+
+/**
+ * Returns the prefixes that this process has released, and can reuse. Node keeps them as text, because each test file
+ * has its own modules and globals, and an object would keep the file that made it in memory.
+ */
+const listReleased = (pool: string): string[] =>
+  JSON.parse(String(getEnvironmentData(`released ${pool}`) ?? "[]"));
+const setReleased = (pool: string, prefixes: string[]): void =>
+  setEnvironmentData(`released ${pool}`, JSON.stringify(prefixes));
+
+/** Takes a released prefix from the pool, or else makes a new one. `release` puts it into the pool. */
+function takePrefix(pool: string): {
+  prefix: string;
+  isReused: boolean;
+  release: () => void;
+} {
+  const [released, ...others] = listReleased(pool);
+  setReleased(pool, others);
+  const prefix = released ?? createPrefix();
+  const release = (): void => setReleased(pool, [prefix, ...listReleased(pool)]);
+  return { prefix, isReused: released !== undefined, release };
+}
 
 /**
  * Empties and returns databases and a vhost that this process has released earlier, or creates new ones if there are
@@ -49,28 +70,20 @@ const createPrefix = (): string => `kept${process.pid}x${prefixCount++}`;
  * their indexes, and RabbitMQ needs 1 to 5 s for its 85 queues.
  */
 export const acquirePooledResources: AcquireResources = async (client, servers) => {
-  const pooledResources = resourcePool.pop();
-  if (pooledResources) {
+  const { prefix, isReused, release } = takePrefix("product");
+  const amqpUrl = new URL(`/${prefix}`, servers.amqpUrl).href;
+  if (isReused)
     await Promise.all([
-      emptyDatabases(client, pooledResources.prefix),
-      emptyQueues(pooledResources.prefix, pooledResources.amqpUrl, servers),
+      emptyDatabases(client, prefix),
+      emptyQueues(prefix, amqpUrl, servers),
     ]);
-    return pooledResources;
+  else {
+    // Errors are ignored, because another test worker may be deleting the same orphans. A later call deletes the rest.
+    await deleteOrphans(client, servers).catch(() => {});
+    await createVhost(servers, prefix);
   }
-  // Errors are ignored, because another test worker may be deleting the same orphans. A later call deletes the rest.
-  await deleteOrphans(client, servers).catch(() => {});
-  const prefix = createPrefix();
-  const { amqpUrl } = await createVhost(servers, prefix);
-  const resources: WorldResources = {
-    prefix,
-    amqpUrl,
-    release: async () => void resourcePool.push(resources),
-  };
-  return resources;
+  return { prefix, amqpUrl, release: async () => release() };
 };
-
-/** The database prefixes that this process has released and can reuse, by service name. */
-const freePrefixes = new Map<string, string[]>();
 
 /**
  * Returns a database prefix for a test of a single service, which needs no vhost. A released prefix is emptied and
@@ -80,14 +93,9 @@ export async function acquirePooledDatabases(
   client: MongoClient,
   service: string,
 ): Promise<{ prefix: string; release: () => void }> {
-  const releasedPrefixes = freePrefixes.get(service) ?? [];
-  freePrefixes.set(service, releasedPrefixes);
-  const pooledPrefix = releasedPrefixes.pop();
-  await (pooledPrefix
-    ? emptyDatabases(client, pooledPrefix)
-    : dropOrphans(client).catch(() => {}));
-  const prefix = pooledPrefix ?? createPrefix();
-  return { prefix, release: () => void releasedPrefixes.push(prefix) };
+  const { prefix, isReused, release } = takePrefix(service);
+  await (isReused ? emptyDatabases(client, prefix) : dropOrphans(client).catch(() => {}));
+  return { prefix, release };
 }
 
 /** Returns true if the name belongs to a pooled database or vhost whose test process has exited. */

@@ -22,7 +22,7 @@ it("test databases and queues that are reused for another test are emptied, but 
   await channel.waitForConfirms();
   await ground.release();
 
-  expect(await acquirePooledResources(client, servers)).toBe(ground);
+  expect((await acquirePooledResources(client, servers)).prefix).toBe(ground.prefix);
   expect(await things.countDocuments()).toBe(0);
   expect(await things.indexExists("name_1")).toBe(true);
   expect(await channel.get("things.q")).toBe(false);

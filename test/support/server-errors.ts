@@ -2,12 +2,12 @@
  * Fails a test if the API responds with a 5xx status that the test has not allowed, even if all its assertions pass. It
  * watches the responses of gateways in this process, and the responses that `fetch` gets from other processes.
  */
-import { subscribe } from "node:diagnostics_channel";
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { DiagnosticsChannel } from "undici-types";
 
 const unexpected = new Set<string>();
-let allowedInFile: number[] = [];
+const allowedInFile: number[] = [];
 let allowedInTest: number[] | undefined;
 
 /**
@@ -24,37 +24,44 @@ function recordResponse(status: number, method = "", path = ""): void {
   unexpected.add(`${method} ${path} answered ${status}`);
 }
 
-subscribe("http.server.response.finish", (message) => {
-  const { request, response } = message as {
-    request: IncomingMessage & { originalUrl?: string };
-    response: ServerResponse;
-  };
-  // Prefers `originalUrl`, because moleculer-web removes the route's prefix from `url`.
-  recordResponse(response.statusCode, request.method, request.originalUrl ?? request.url);
-});
-
-subscribe("undici:request:headers", (message) => {
-  const { request, response } = message as DiagnosticsChannel.RequestHeadersMessage;
-  recordResponse(response.statusCode, request.method, request.path);
-});
-
-/** A jest-circus event handler that fails a test after an unexpected 5xx. A 5xx during setup fails the next test. */
-export function failOnServerErrors(event: {
-  name: string;
-  test?: { errors: unknown[] };
-}): void {
-  if (event.name === "setup") {
-    allowedInFile = [];
-    unexpected.clear();
-  }
-  if (event.name === "test_started") allowedInTest = [];
-  if (event.name !== "test_done") return;
-  if (unexpected.size > 0)
-    event.test?.errors.push(
-      new Error(
-        `${[...unexpected].join("; ")}. If the test causes this on purpose, call allowServerErrors(status) in it.`,
-      ),
+const LISTENERS = Object.entries({
+  "http.server.response.finish": (message: unknown) => {
+    const { request, response } = message as {
+      request: IncomingMessage & { originalUrl?: string };
+      response: ServerResponse;
+    };
+    // Prefers `originalUrl`, because moleculer-web removes the route's prefix from `url`.
+    recordResponse(
+      response.statusCode,
+      request.method,
+      request.originalUrl ?? request.url,
     );
+  },
+  "undici:request:headers": (message: unknown) => {
+    const { request, response } = message as DiagnosticsChannel.RequestHeadersMessage;
+    recordResponse(response.statusCode, request.method, request.path);
+  },
+});
+
+/** @returns a function that stops watching. The channels outlive a test file, and would keep its modules in memory. */
+export function watchResponses(): () => void {
+  for (const [channel, listener] of LISTENERS) subscribe(channel, listener);
+  return () => {
+    for (const [channel, listener] of LISTENERS) unsubscribe(channel, listener);
+  };
+}
+
+export function beginTest(): void {
+  allowedInTest = [];
+}
+
+/** @throws if there was an unexpected 5xx response since the last test ended, which includes the file's set-up */
+export function endTest(): void {
+  const responses = [...unexpected];
   unexpected.clear();
   allowedInTest = undefined;
+  if (responses.length > 0)
+    throw new Error(
+      `${responses.join("; ")}. If the test causes this on purpose, call allowServerErrors(status) in it.`,
+    );
 }

@@ -11,7 +11,7 @@ const scratch = makeScratch();
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 const testSign = (n: number): string => `import { sign } from "./sign.ts";
-test("sign", () => expect(jest.fn(sign)(${n})).toBe(${n}));`;
+test("sign", () => expect(sign(${n})).toBe(${n}));`;
 
 const FILES = {
   "sign.ts": `export function sign(n: number): number {

@@ -7,12 +7,10 @@ import type { Scenario } from "./scenario.ts";
 export async function loadScenarios(): Promise<Scenario[]> {
   const folder = join(ROOT, "proof/faults/scenarios");
   const files = readdirSync(folder).filter((name) => name.endsWith(".ts"));
-  const modules = await Promise.all(
-    files.map((name) => import(join(folder, name)) as Promise<{ default: Scenario }>),
-  );
-  return modules
-    .map((module) => module.default)
-    .sort((a, b) => a.row - b.row || a.name.localeCompare(b.name));
+  const scenarios: Scenario[] = [];
+  // Jest fails to link simultaneous imports that share a module with a top-level await.
+  for (const name of files) scenarios.push((await import(join(folder, name))).default);
+  return scenarios.sort((a, b) => a.row - b.row || a.name.localeCompare(b.name));
 }
 
 /**

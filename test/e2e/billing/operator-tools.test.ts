@@ -1,6 +1,5 @@
 /** Tests billing's tools for operators: its metrics and the REPL's `billing` command. */
-import { mock } from "node:test";
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import { CARD, SANDBOX_SECRET } from "#harness/paying";
 import type { Body } from "#harness/product";
 import { waitFor } from "#harness/waits";
@@ -24,12 +23,12 @@ const defer = deferPerTest();
 
 /** Runs the REPL's `billing` command, and returns its output without the padding of columns. */
 async function repl(verb?: string, id?: string, reason?: string): Promise<string> {
-  const printed = mock.method(console, "log", () => {});
+  const printed = jest.spyOn(console, "log").mockImplementation(() => {});
   try {
     await billing.action(till.broker, { verb, id, options: { reason } });
-    return String(printed.mock.calls[0]?.arguments[0]).replace(/ +/g, " ");
+    return String(printed.mock.calls[0]?.[0]).replace(/ +/g, " ");
   } finally {
-    printed.mock.restore();
+    printed.mockRestore();
   }
 }
 

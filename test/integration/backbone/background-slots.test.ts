@@ -1,7 +1,6 @@
 /** Tests the slots that limit how many small background transactions the services of a node run at once. */
 import { availableParallelism } from "node:os";
-import { mock } from "node:test";
-import { beforeEach, describe, expect, it } from "@jest/globals";
+import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { createWorld } from "#harness/cluster";
 import {
   buildHandlers,
@@ -81,13 +80,13 @@ describe("the limit on concurrent transactions of a node's consumers", () => {
     const releaseSlots = Array.from({ length: availableParallelism() }, () =>
       slots.begin(),
     );
-    const wait = mock.method(slots, "wait", () => {});
+    const wait = jest.spyOn(slots, "wait").mockImplementation(() => {});
     await create(2);
     await waitFor(() => handledInteractively.has(2), {
       message: "the interactive handler",
     });
     expect(handledAt.has(2)).toBe(false);
-    wait.mock.restore();
+    wait.mockRestore();
     for (const end of releaseSlots) end();
   });
 

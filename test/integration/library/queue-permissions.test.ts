@@ -2,8 +2,7 @@
  * Tests a RabbitMQ user that may not look at a queue. RabbitMQ rejects that only from 4.2.6 on, so these tests provoke
  * its 403 with another request.
  */
-import { mock } from "node:test";
-import { expect, it } from "@jest/globals";
+import { expect, it, jest } from "@jest/globals";
 import { connect } from "amqplib";
 import { consumerMixin } from "#backbone";
 import { checkHealth, claimQueues } from "#backbone/operations";
@@ -16,11 +15,11 @@ const defer = deferPerTest();
 /** Makes RabbitMQ reject every `checkQueue` on new channels. No user may declare a queue whose name begins with `amq.`. */
 function denyChecks(source) {
   const createChannel = source.createChannel.bind(source);
-  return mock.method(source, "createChannel", async () => {
+  return jest.spyOn(source, "createChannel").mockImplementation(async () => {
     const channel = await createChannel();
     channel.checkQueue = () => channel.assertQueue("amq.denied");
     return channel;
-  }).mock;
+  });
 }
 
 it("the health check names the missing permission until it is granted", async () => {
@@ -37,7 +36,7 @@ it("the health check names the missing permission until it is granted", async ()
     subject: "queues",
     remedy: expect.stringContaining("read permission"),
   });
-  denial.restore();
+  denial.mockRestore();
   await waitFor(async () => !(await findProblem()), { message: "the problem's end" });
 });
 

@@ -1,5 +1,4 @@
 /** An installation that runs generated programs, and returns all data that they have stored. */
-import { createRequire } from "node:module";
 import { Mongoose } from "mongoose";
 import { backbone, consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { DEADLINE_MS, waitFor } from "#harness/waits";
@@ -8,11 +7,6 @@ import { JOBS } from "../../../mixins/outbox/job-row.ts";
 import { libraryGround } from "../../integration/library/ground.ts";
 import { findTenant } from "./expected.ts";
 import { STEPS, tenants } from "./steps.ts";
-
-// The test files of a worker share their modules, and the brokers of other files would refuse to start with Mongoose
-// loaded.
-const require = createRequire(import.meta.url);
-delete require.cache[require.resolve("mongoose/lib/mongoose.js")];
 
 const SERVICES = ["shop", "queue", "other"];
 const DATA_COLLECTIONS = [

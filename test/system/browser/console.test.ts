@@ -1,7 +1,6 @@
 /** Tests the operators' console in a real browser. */
 
-import { mock } from "node:test";
-import { expect, it } from "@jest/globals";
+import { expect, it, jest } from "@jest/globals";
 import { generate } from "otplib";
 import { newId } from "#backbone/basics";
 import { FAILED_JOBS } from "#backbone/operations";
@@ -69,18 +68,16 @@ describeInChromium("the operators' console", () => {
     expect(await page.getByRole("heading", { level: 2 }).nth(1).textContent()).toBe(
       "Flow",
     );
-    const hung = mock.method(
-      broker.backbone.connection,
-      "createChannel",
-      () => new Promise(() => {}),
-    );
+    const hung = jest
+      .spyOn(broker.backbone.connection, "createChannel")
+      .mockImplementation(() => new Promise(() => {}));
     const detail = "RabbitMQ did not respond within 3 seconds.";
     await part("Flow").getByRole("alert").filter({ hasText: detail }).waitFor();
     await part("Flow").getByRole("link", { name: "tickets.q" }).waitFor();
     expect(await part("Flow").textContent()).toMatch(/Data from \d+ s ago:/);
     expect(await part("Outboxes").textContent()).toMatch(/are published|Pending/);
     expect(await page.getByRole("alert").count()).toBe(1);
-    hung.mock.restore();
+    hung.mockRestore();
     await part("Flow").getByRole("alert").waitFor({ state: "detached" });
     expect(faults).toEqual([]);
   });

@@ -2,9 +2,8 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { mock } from "node:test";
 import { fileURLToPath } from "node:url";
-import { describe, expect } from "@jest/globals";
+import { describe, expect, jest } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";
 import { waitFor } from "#harness/waits";
@@ -51,8 +50,10 @@ const write = async (servers: Servers): Promise<void> => {
 
 const { dataDir, servers, abandoned, said, seen } = await setUp(async (defer) => {
   const said: string[] = [];
-  mock.method(console, "log", (line: unknown) => void said.push(String(line)));
-  defer(() => mock.restoreAll());
+  jest
+    .spyOn(console, "log")
+    .mockImplementation((line: unknown) => void said.push(String(line)));
+  defer(() => jest.restoreAllMocks());
   const dataDir = mkdtempSync(join(tmpdir(), "residents-servers-"));
   defer(() => rmSync(dataDir, { recursive: true, force: true }));
   const seen: Servers["pids"][] = [];

@@ -1,12 +1,11 @@
 /** Tests reading the depths of RabbitMQ queues. */
-import { mock } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import { queueDepths } from "#backbone/operations";
 
 type Connection = Parameters<typeof queueDepths>[0];
 const channel = () => ({
-  close: mock.fn(async () => {}),
+  close: jest.fn(async () => {}),
   once: () => {},
   on: () => {},
   checkQueue: async (name: string) => {
@@ -32,7 +31,7 @@ describe("queueDepths", () => {
       { name: "b.q", messages: 2, consumers: 1 },
     ]);
     expect(channels).toEqual([]);
-    expect(secondChannel.close.mock.callCount()).toBe(1);
+    expect(secondChannel.close).toHaveBeenCalledTimes(1);
   });
 
   it("names the missing permission if RabbitMQ denies access to a queue", () =>
@@ -44,18 +43,18 @@ describe("queueDepths", () => {
     ).rejects.toThrow(/denies access to secret\.q\. Remedy: .*read permission/));
 
   it("fails immediately with 503 while RabbitMQ is disconnected, without opening a channel", async () => {
-    const createChannel = mock.fn(async () => channel());
+    const createChannel = jest.fn(async () => channel());
     await expect(
       queueDepths(fakeConnection(createChannel, false), ["a.q"]),
     ).rejects.toMatchObject({
       code: "BROKER_AWAY",
       status: 503,
     });
-    expect(createChannel.mock.callCount()).toBe(0);
+    expect(createChannel).toHaveBeenCalledTimes(0);
   });
 
   it("fails after 3 s if RabbitMQ hangs, and closes a channel that opens later", async () => {
-    mock.timers.enable({ apis: ["setTimeout"] });
+    jest.useFakeTimers();
     try {
       const lateChannel = channel();
       let resolveChannel: (value: unknown) => void = () => {};
@@ -65,13 +64,13 @@ describe("queueDepths", () => {
           ["a.q"],
         ),
       ).rejects.toThrow("RabbitMQ did not respond within 3 seconds.");
-      mock.timers.tick(3_000);
+      jest.advanceTimersByTime(3_000);
       await rejection;
       resolveChannel(lateChannel);
       await setImmediate();
-      expect(lateChannel.close.mock.callCount()).toBe(1);
+      expect(lateChannel.close).toHaveBeenCalledTimes(1);
     } finally {
-      mock.timers.reset();
+      jest.useRealTimers();
     }
   });
 });

@@ -3,8 +3,7 @@ import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { mock } from "node:test";
-import { afterEach, describe, expect, it } from "@jest/globals";
+import { afterEach, describe, expect, it, jest } from "@jest/globals";
 import { waitFor } from "#harness/waits";
 import { isAlive, readLastLines } from "../../../cli/system/processes.ts";
 import {
@@ -18,12 +17,14 @@ const spawnScript = (program: string): ChildProcess =>
 const spawnLongRunning = (): ChildProcess => spawnScript("setInterval(() => {}, 1_000)");
 
 const afterTest = deferPerTest();
-afterEach(() => mock.restoreAll());
+afterEach(() => jest.restoreAllMocks());
 
 describe("SupervisedProcess", () => {
   it("restarts the process after it exits and after a failed start", async () => {
     const logLines: string[] = [];
-    mock.method(console, "log", (line: unknown) => void logLines.push(String(line)));
+    jest
+      .spyOn(console, "log")
+      .mockImplementation((line: unknown) => void logLines.push(String(line)));
     const launches: (() => ChildProcess)[] = [
       () => spawnScript("process.exit(3)"),
       () => {

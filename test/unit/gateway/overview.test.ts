@@ -1,23 +1,21 @@
 /** Tests the samplers and live streams of the console's Overview page, with a fake clock. */
-import { mock } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
+import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { ForbiddenError, UnavailableError } from "#backbone/basics";
 import { OverviewHub } from "../../../services/gateway/streams/overview-hub.ts";
 import { SharedSampler } from "../../../services/gateway/streams/shared-sampler.ts";
 import { FakeLine } from "../../support/fake-line.ts";
 
 beforeEach(() => {
-  mock.timers.enable({ apis: ["setTimeout", "setInterval", "Date"] });
-  mock.method(performance, "now", () => Date.now());
+  jest.useFakeTimers();
 });
-afterEach(() => mock.reset());
+afterEach(() => jest.useRealTimers());
 
 const STEP_MS = 50;
 async function advanceTime(ms: number): Promise<void> {
   await setImmediate();
   for (let passed = 0; passed < ms; passed += STEP_MS) {
-    mock.timers.tick(STEP_MS);
+    jest.advanceTimersByTime(STEP_MS);
     await setImmediate();
   }
 }
@@ -31,7 +29,7 @@ function collectSamples(sampler: SharedSampler): string[] {
 /** Creates a sampler whose samples are `<1>`, `<2>` and so on. */
 function createCountingSampler(readDurationMs = 0) {
   let count = 0;
-  const read = mock.fn(async () => {
+  const read = jest.fn(async () => {
     if (readDurationMs > 0)
       await new Promise((resolve) => setTimeout(resolve, readDurationMs));
     return `<${++count}>`;
@@ -58,7 +56,7 @@ describe("SharedSampler", () => {
       await advanceTime(ms);
       unsubscribe();
       await advanceTime(60_000);
-      expect(read.mock.callCount()).toBe(1);
+      expect(read).toHaveBeenCalledTimes(1);
       const next = collectSamples(sampler);
       await advanceTime(100);
       expect(next).toEqual(["<2>"]);
@@ -70,15 +68,15 @@ describe("SharedSampler", () => {
     sampler.listen(() => {})();
     sampler.listen(() => {});
     await advanceTime(18_000 - STEP_MS);
-    expect(read.mock.callCount()).toBe(1);
+    expect(read).toHaveBeenCalledTimes(1);
     await advanceTime(STEP_MS);
-    expect(read.mock.callCount()).toBe(2);
+    expect(read).toHaveBeenCalledTimes(2);
   });
 });
 
 describe("Overview streams", () => {
   function openStream() {
-    const authorize = mock.fn(async () => {});
+    const authorize = jest.fn(async () => {});
     const hung = new SharedSampler(() => new Promise(() => {}), 5_000);
     const hub = new OverviewHub({
       samplers: { hung, good: createCountingSampler().sampler },
@@ -111,7 +109,7 @@ describe("Overview streams", () => {
 
   it("a stream stays open while the iam service is down, but ends when the token expires", async () => {
     const { line, authorize } = openStream();
-    authorize.mock.mockImplementation(() =>
+    authorize.mockImplementation(() =>
       Promise.reject(new UnavailableError("Away.")),
     );
     await advanceTime(119_000);
@@ -123,7 +121,7 @@ describe("Overview streams", () => {
   it("a stream ends within a minute after the user loses the required role, even if no event announces it", async () => {
     const { line, authorize } = openStream();
     await advanceTime(1_000);
-    authorize.mock.mockImplementation(() =>
+    authorize.mockImplementation(() =>
       Promise.reject(new ForbiddenError("No role.")),
     );
     await advanceTime(60_000);

@@ -1,13 +1,12 @@
 /** Tests the one-second cache of authenticated users and their rights. */
-import { mock } from "node:test";
-import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
+import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { ActorCache } from "../../../services/iam/sessions/actor-cache.ts";
 
 const ann = { userId: "ann" };
 const date = new Date();
 let now = 0;
-beforeEach(() => void mock.method(performance, "now", () => now));
-afterEach(() => mock.restoreAll());
+beforeEach(() => void jest.spyOn(performance, "now").mockImplementation(() => now));
+afterEach(() => jest.restoreAllMocks());
 
 async function loadWithInterference(interfere) {
   const cache = new ActorCache();

@@ -1,7 +1,6 @@
 /** Tests the output of the REPL's `health` command. */
-import { mock } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
 import { health } from "../../../repl/health.ts";
 
@@ -18,33 +17,33 @@ const actionResults: Record<string, () => Promise<unknown>> = {
   "ops.groupDeadLetters": async () => ({ items: [], unavailable: [] }),
 };
 async function runHealthCommand(): Promise<string> {
-  const printed = mock.method(console, "log", () => {});
+  const printed = jest.spyOn(console, "log").mockImplementation(() => {});
   const broker = {
     call: (action: string) => actionResults[action]?.(),
   } as object as ServiceBroker;
   try {
     await health.action(broker, { options: {} });
-    return String(printed.mock.calls[0]?.arguments[0]);
+    return String(printed.mock.calls[0]?.[0]);
   } finally {
-    printed.mock.restore();
+    printed.mockRestore();
   }
 }
 
 describe("the REPL command `health`", () => {
   it("if one check hangs, prints its last known value and the current results of the other checks", async () => {
     expect(await runHealthCommand()).toMatch(/queues +ok +3 messages/);
-    mock.timers.enable({ apis: ["setTimeout", "Date"], now: Date.now() });
+    jest.useFakeTimers();
     try {
       actionResults["ops.queues"] = () => new Promise(() => {});
       const text = runHealthCommand();
       await setImmediate();
-      mock.timers.tick(4_000);
+      jest.advanceTimersByTime(4_000);
       expect(await text).toMatch(/dead letters +ok +0 open[\s\S]*/);
       expect((await text).replace(/\s+/g, " ")).toContain(
         "away No answer within 4 seconds. (4 s ago: 3 messages)",
       );
     } finally {
-      mock.timers.reset();
+      jest.useRealTimers();
     }
   });
 

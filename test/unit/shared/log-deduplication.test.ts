@@ -1,6 +1,5 @@
 /** Tests that repeated warnings are logged only once a minute. */
-import { mock } from "node:test";
-import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
+import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { toMessageKey, withLogContext } from "#backbone/support";
 import { formatReadableLine } from "#shared/node/log";
 import { DeduplicatingLogger } from "#shared/node/logger";
@@ -19,26 +18,25 @@ describe("deduplication of log lines", () => {
     const recordLine = (line: unknown): void =>
       void lines.push(String(line).replace(/^\[[^\]]*\] /, ""));
     for (const name of ["log", "warn", "error"] as const)
-      mock.method(console, name, recordLine);
+      jest.spyOn(console, name).mockImplementation(recordLine);
     Object.assign(logger, { loggerFactory: { getBindingsIdentifier: () => "" } });
     return (mod: string, text: string, kind: "warn" | "error" | "info" = "warn") =>
       logger.getLogHandler({ nodeID: "n", ns: "app", mod })?.(kind, [text]);
   };
   beforeEach(() => {
-    mock.timers.enable();
-    mock.method(performance, "now", () => Date.now());
+    jest.useFakeTimers();
     lines.length = 0;
   });
   afterEach(() => {
-    mock.timers.reset();
-    mock.restoreAll();
+    jest.useRealTimers();
+    jest.restoreAllMocks();
   });
 
   it("logs a repeated warning once, and then once a minute with its count", () => {
     const log = createLog("info");
     for (let second = 0; second < 150; second++) {
       log("mongo", "MongoDB is not ready (connect ECONNREFUSED); trying again.");
-      mock.timers.tick(1_000);
+      jest.advanceTimersByTime(1_000);
     }
     expect(lines).toEqual([
       "WARN  MONGO: MongoDB is not ready (connect ECONNREFUSED); trying again.",
@@ -50,7 +48,7 @@ describe("deduplication of log lines", () => {
   it("logs the warning immediately if it recurs after a quiet minute", () => {
     const log = createLog("info");
     log("mongo", "MongoDB is not ready.");
-    mock.timers.tick(2 * MINUTE_MS);
+    jest.advanceTimersByTime(2 * MINUTE_MS);
     log("mongo", "MongoDB is not ready.");
     expect(lines).toHaveLength(2);
   });

@@ -2,9 +2,8 @@
  * Tests when the transporter's watchdog exits the process, with a fake clock. test/system/processes/watchdog.test.ts
  * tests it with RabbitMQ.
  */
-import { mock } from "node:test";
 import { setImmediate as turn } from "node:timers/promises";
-import { expect, it } from "@jest/globals";
+import { expect, it, jest } from "@jest/globals";
 import { watchdogMiddleware } from "#shared/node/watchdog";
 
 /**
@@ -13,7 +12,7 @@ import { watchdogMiddleware } from "#shared/node/watchdog";
  */
 async function secondOfExit({ connections = [], packets = [], readyAt = 0 }) {
   const tx = { connected: true, connectionCount: 1 };
-  const exit = mock.fn();
+  const exit = jest.fn();
   const watchdog = watchdogMiddleware({
     limitMs: 15_000,
     urls: [],
@@ -22,25 +21,25 @@ async function secondOfExit({ connections = [], packets = [], readyAt = 0 }) {
   });
   const receive = watchdog.transitMessageHandler(() => {});
   let second = 0;
-  mock.method(performance, "now", () => second * 1_000);
-  mock.timers.enable({ apis: ["setInterval"] });
+  jest.useFakeTimers();
+  jest.spyOn(performance, "now").mockImplementation(() => second * 1_000);
   try {
     watchdog.created({
       transit: { tx, sendPing() {} },
       getLogger: () => ({ error() {} }),
     });
     watchdog.started();
-    while (exit.mock.callCount() === 0 && second < 100) {
+    while (exit.mock.calls.length === 0 && second < 100) {
       second++;
       tx.connected = second >= readyAt;
       if (connections.includes(second)) tx.connectionCount++;
       if (packets.includes(second)) receive("PING", {});
-      mock.timers.tick(1_000);
+      jest.advanceTimersByTime(1_000);
       await turn();
     }
     return second;
   } finally {
-    mock.reset();
+    jest.useRealTimers();
   }
 }
 

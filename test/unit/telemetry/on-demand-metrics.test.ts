@@ -1,18 +1,16 @@
 /** Tests that metric samplers which query a server run only when the metrics are read. */
-import { mock } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { afterEach, beforeEach, expect, it } from "@jest/globals";
+import { afterEach, beforeEach, expect, it, jest } from "@jest/globals";
 import { Metrics } from "#backbone/support";
 
 beforeEach(() => {
-  mock.timers.enable({ apis: ["setInterval", "setTimeout", "Date"] });
-  mock.method(performance, "now", () => Date.now());
+  jest.useFakeTimers();
 });
-afterEach(() => mock.reset());
+afterEach(() => jest.useRealTimers());
 
 async function advanceSeconds(seconds: number): Promise<void> {
   for (let n = 0; n < seconds; n++) {
-    mock.timers.tick(1_000);
+    jest.advanceTimersByTime(1_000);
     await setImmediate();
   }
 }
