@@ -19,10 +19,10 @@ export default {
   testMatch: ["<rootDir>/test/**/*.test.ts"],
   // Jest must not scan these folders: the benchmarks keep a copy of the library in `.data/shops`, and the manual's
   // website has its own packages.
-  modulePathIgnorePatterns: ["<rootDir>/.data/shops/", "<rootDir>/site/"],
+  modulePathIgnorePatterns: ["<rootDir>/.data/shops/", "<rootDir>/.data/site/"],
   coverageProvider: "v8",
   collectCoverageFrom: [
-    "{mixins,services,repl}/**/*.ts",
+    "{mixins,services,cli/repl}/**/*.ts",
     "!**/*.d.ts",
     "!mixins/dist/**",
   ],

@@ -32,7 +32,7 @@ jobs:
           BASE_PATH: ${{ steps.pages.outputs.base_path }}
       - uses: actions/upload-pages-artifact@v4
         with:
-          path: site/dist/html
+          path: .data/site/dist/html
 
   publish:
     needs: build

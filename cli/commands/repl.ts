@@ -4,13 +4,13 @@
  */
 import { join, resolve } from "node:path";
 import { Runner, type ServiceBroker } from "moleculer";
-import { makeReadOnly } from "../../repl/command.ts";
-import { openRepl } from "../../repl/open.ts";
 import { serviceCommand } from "../installation/command-line.ts";
 import { ROOT, WORK_DIR } from "../installation/folders.ts";
 import { loadSettings } from "../installation/load-settings.ts";
 import { readRunFile } from "../installation/run-file.ts";
 import { toServerSettings } from "../installation/running-settings.ts";
+import { makeReadOnly } from "../repl/command.ts";
+import { openRepl } from "../repl/open.ts";
 import { run, StartError } from "../terminal/say.ts";
 
 run(async () => {
@@ -34,7 +34,10 @@ run(async () => {
   });
   // Moleculer's runner starts this node as it starts all others, so they have the same options.
   const args = ["--config", join(ROOT, "moleculer.config.ts")];
-  const broker = (await new Runner().start([...process.argv.slice(0, 2), ...args])) as ServiceBroker;
+  const broker = (await new Runner().start([
+    ...process.argv.slice(0, 2),
+    ...args,
+  ])) as ServiceBroker;
   const isReadOnly = process.argv.includes("--read-only");
   if (isReadOnly) makeReadOnly(broker);
   openRepl(

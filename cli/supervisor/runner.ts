@@ -9,7 +9,7 @@ export const runnerMiddleware = (): Middleware =>
     created(broker: ServiceBroker) {
       // The REPL is loaded only on demand, because most nodes never open it.
       const openRepl = async (): Promise<void> =>
-        (await import("../../repl/open.ts")).openRepl(broker, "residents $");
+        (await import("../repl/open.ts")).openRepl(broker, "residents $");
       Object.assign(broker, { repl: openRepl });
       if (!broker.options.hotReload) return;
       // Moleculer would report a reload, and go on running the old code.

@@ -1,8 +1,8 @@
 /** Starts the sandbox, a fake payment provider for development, together with `npm start`. */
 import { join } from "node:path";
 import type { Env } from "#shared/settings/env";
-import { startSandbox } from "../../sandbox/server.ts";
 import { ensureSecret } from "../installation/secrets.ts";
+import { startSandbox } from "../sandbox/server.ts";
 import { claimPort } from "../system/ports.ts";
 
 export interface StartedSandbox {

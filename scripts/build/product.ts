@@ -15,7 +15,7 @@ import { basename, dirname, join } from "node:path";
 
 /** The files that are always built. Any other file is built only if a built file refers to it by a relative path. */
 const INCLUDED_FILES = [
-  "{mixins,services,repl,sandbox}/**",
+  "{mixins,services}/**",
   "portal/built/*",
   "deploy/*.mjs",
   "cli/residents.mjs",
@@ -81,9 +81,7 @@ function buildFile(
   const referencedFiles = (code.match(RELATIVE_PATH) ?? []).map((path) =>
     join(dirname(file), path),
   );
-  const forbiddenFile = referencedFiles.find((path) =>
-    /^(test|proof|scripts)\//.test(path),
-  );
+  const forbiddenFile = referencedFiles.find((path) => /^(test|scripts)\//.test(path));
   if (forbiddenFile)
     throw new Error(`${file} needs ${forbiddenFile}, which is no part of the product.`);
   return {

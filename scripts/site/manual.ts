@@ -1,9 +1,16 @@
 /**
- * `npm run manual` builds the manual's website in site/dist/html, and serves it. `npm run manual:build` only builds it,
+ * `npm run manual` builds the manual's website in .data/site/dist/html, and serves it. `npm run manual:build` only builds it,
  * and then prints "1 passed, 0 failed", as a test command would.
  * The option `--base` sets the path under which the site is served, such as /residents/. The default is /.
  */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { ROOT } from "../../cli/installation/folders.ts";
@@ -15,7 +22,8 @@ import { findDeadLinks } from "./dead-links.ts";
 import { buildNavigation } from "./navigation.ts";
 import { collectSources } from "./pages.ts";
 
-const SITE = join(ROOT, "site");
+/** The site is built in a copy of `vitepress/`, so that its packages stay out of the source folders. */
+const SITE = join(ROOT, ".data", "site");
 const DIST = join(SITE, "dist");
 const HTML = join(DIST, "html");
 
@@ -30,6 +38,7 @@ run(async () => {
   await withLock(
     join(ROOT, ".data", "manual.lock"),
     async () => {
+      cpSync(join(import.meta.dirname, "vitepress"), SITE, { recursive: true });
       await installPackages();
       await buildSite(base);
     },
@@ -60,7 +69,7 @@ async function installPackages(): Promise<void> {
   const flags = "--include=dev --ignore-scripts --no-audit --no-fund --loglevel=error";
   if ((await execute("npm", ["ci", ...flags.split(" ")], process.env, SITE)) !== 0)
     throw new StartError(
-      "npm ci failed in site/, see above",
+      "npm ci failed in .data/site, see above",
       "check that the npm registry is reachable, then try again",
     );
   writeFileSync(stamp, lock);
@@ -78,7 +87,7 @@ async function buildSite(base: string): Promise<void> {
   if ((await runTool("vitepress", "build", "--base", base)) !== 0)
     throw new StartError(
       "The site could not be built, see above",
-      "correct the page that is named there, in docs/ and not its copy in site/dist/pages. A placeholder such as <id> must stand in backticks",
+      "correct the page that is named there, in docs/ and not its copy in .data/site/dist/pages. A placeholder such as <id> must stand in backticks",
     );
   const deadLinks = findDeadLinks(HTML, base);
   if (deadLinks.length > 0)
@@ -86,7 +95,7 @@ async function buildSite(base: string): Promise<void> {
       `The site has dead links:\n  ${deadLinks.join("\n  ")}\nTheir files or headings don't exist`,
       "correct each link in the Markdown page of that name",
     );
-  say("built: site/dist/html");
+  say("built: .data/site/dist/html");
 }
 
 /**
@@ -98,6 +107,6 @@ async function serveSite(base: string): Promise<void> {
   if ((await runTool("vite", "preview", ...options)) !== 0)
     throw new StartError(
       "The site could not be served, see above",
-      "serve the folder site/dist/html with any web server",
+      "serve the folder .data/site/dist/html with any web server",
     );
 }

@@ -13,7 +13,7 @@ export async function runFaults(): Promise<TestResult> {
   const results = await withReport<{ name: string; passed: boolean }[]>((path) =>
     execute(process.execPath, [
       "--disable-warning=ExperimentalWarning",
-      join(ROOT, "proof/faults/run.ts"),
+      join(ROOT, "test/proof/faults/run.ts"),
       "--short",
       "--no-report",
       `--out=${path}`,

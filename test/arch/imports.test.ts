@@ -19,7 +19,7 @@ const loadImports = (...folders: string[]): Import[] =>
 const isLibrary = (file: string): boolean => file.startsWith("mixins/");
 const isShared = (file: string): boolean => file.startsWith("services/shared/");
 
-const imports = loadImports("services", "mixins", "repl");
+const imports = loadImports("services", "mixins", "cli/repl");
 
 /**
  * Returns a file's domain, such as `tickets` for `services/tickets/actions/create.ts`, or undefined for a file outside
@@ -85,14 +85,14 @@ function findCycle(
 }
 
 /**
- * The repository's layers from bottom to top: the product, `test/harness`, the suites in `proof/`, and the tests.
- * A suite in `proof/` may import the harness, but no other suite.
+ * The repository's layers from bottom to top: the product, `test/harness`, the suites in `test/proof/`, and the tests.
+ * A suite in `test/proof/` may import the harness, but no other suite.
  */
-const REPO_LAYERS = [/^(?!test\/|proof\/)/, /^test\/harness\//, /^proof\//, /^test\//];
+const REPO_LAYERS = [/^(?!test\/)/, /^test\/harness\//, /^test\/proof\//, /^test\//];
 const getRepoLayer = (file: string): number =>
   REPO_LAYERS.findIndex((layer) => layer.test(file));
 const getProofSuite = (file: string): string | undefined =>
-  /^proof\/([^/]+)/.exec(file)?.[1];
+  /^test\/proof\/([^/]+)/.exec(file)?.[1];
 
 const findLayerViolations = (candidates: readonly Import[]): Import[] =>
   candidates.filter(({ from, to }) => {
@@ -124,9 +124,7 @@ describe("import rules", () => {
         ? !isLibrary(from) && !specifier.startsWith("#")
         : isShared(to) && !isShared(from) && !specifier.startsWith("#");
     expect(
-      formatImports(
-        [...imports, ...loadImports("cli", "scripts", "sandbox")].filter(isDeep),
-      ),
+      formatImports([...imports, ...loadImports("cli", "scripts")].filter(isDeep)),
     ).toEqual([]);
   });
 
@@ -181,11 +179,13 @@ describe("import rules", () => {
     expect(formatImports(runtimeImports)).toEqual([]);
   });
 
-  it("services import nothing from cli/ or scripts/, and cli/ and sandbox/ import nothing from scripts/", () => {
+  it("services import nothing from cli/ or scripts/, and cli/ imports nothing from scripts/", () => {
     expect(
-      formatImports(imports.filter(({ to }) => /^(cli|scripts)\//.test(to))),
+      formatImports(
+        loadImports("services").filter(({ to }) => /^(cli|scripts)\//.test(to)),
+      ),
     ).toEqual([]);
-    const commandImports = loadImports("cli", "sandbox");
+    const commandImports = loadImports("cli");
     expect(
       formatImports(commandImports.filter(({ to }) => to.startsWith("scripts/"))),
     ).toEqual([]);
@@ -198,7 +198,7 @@ describe("import rules", () => {
 
   it("no file in cli/ imports from a higher layer of cli/", () => {
     const order =
-      "terminal system installation servers demo model teams backup supervisor init doctor self-check commands";
+      "repl sandbox terminal system installation servers demo model teams backup supervisor init doctor self-check commands";
     const rank = (file: string) => order.split(" ").indexOf(file.split("/")[1]);
     const isWrong = ({ from, to }) =>
       to.startsWith("cli/") && (rank(to) < 0 || rank(from) < rank(to));
@@ -212,11 +212,8 @@ describe("import rules", () => {
       );
   });
 
-  it("imports go in one direction only: tests -> proof/ -> test harness -> product", () => {
-    const allImports = [
-      ...imports,
-      ...loadImports("cli", "scripts", "sandbox", "proof", "test"),
-    ];
+  it("imports go in one direction only: tests -> test/proof/ -> test harness -> product", () => {
+    const allImports = [...imports, ...loadImports("cli", "scripts", "test")];
     expect(formatImports(findLayerViolations(allImports))).toEqual([]);
   });
 
@@ -249,23 +246,23 @@ describe("the import checker", () => {
     ]);
   });
 
-  it("detects an import from a higher layer or from another suite in proof/", () => {
+  it("detects an import from a higher layer or from another suite in test/proof/", () => {
     const sampleImports = [
       ...parseImports("services/a/x.ts", 'import "#harness/waits";'),
       ...parseImports(
         "test/harness/x.ts",
-        'import "../../proof/bench/run.ts"; import "./y.ts";',
+        'import "../proof/bench/run.ts"; import "./y.ts";',
       ),
       ...parseImports(
-        "proof/fuzz/x.ts",
+        "test/proof/fuzz/x.ts",
         'import "../bench/run.ts"; import "#harness/y";',
       ),
-      ...parseImports("test/unit/x.ts", 'import "../../proof/bench/run.ts";'),
+      ...parseImports("test/unit/x.ts", 'import "../proof/bench/run.ts";'),
     ];
     expect(formatImports(findLayerViolations(sampleImports))).toEqual([
       "services/a/x.ts imports test/harness/waits.ts",
-      "test/harness/x.ts imports proof/bench/run.ts",
-      "proof/fuzz/x.ts imports proof/bench/run.ts",
+      "test/harness/x.ts imports test/proof/bench/run.ts",
+      "test/proof/fuzz/x.ts imports test/proof/bench/run.ts",
     ]);
   });
 

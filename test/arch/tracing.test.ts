@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { ROOT } from "#harness/root";
 
-const sources = ["services", "mixins", "repl", "cli", "scripts"].flatMap((folder) =>
+const sources = ["services", "mixins", "cli", "scripts"].flatMap((folder) =>
   readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
     .filter((name) => name.endsWith(".ts"))
     .map((name) => join(folder, name)),

@@ -1,7 +1,11 @@
 /** Starts the product with its own sandbox payment provider, and lets test users pay there. */
 import type { ServiceBroker } from "moleculer";
 import type { Env } from "#shared/settings/env";
-import { type Sandbox, type SandboxOptions, startSandbox } from "../../sandbox/server.ts";
+import {
+  type Sandbox,
+  type SandboxOptions,
+  startSandbox,
+} from "../../cli/sandbox/server.ts";
 import type { World } from "./cluster.ts";
 import {
   type Body,

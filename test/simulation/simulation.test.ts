@@ -1,7 +1,7 @@
 /** Runs a short simulation of event delivery under random faults. `npm run simulate` runs the full size. */
 import { describe, expect, it } from "@jest/globals";
-import { mutants } from "../../proof/simulation/parts.ts";
-import { simulate } from "../../proof/simulation/simulate.ts";
+import { mutants } from "../proof/simulation/parts.ts";
+import { simulate } from "../proof/simulation/simulate.ts";
 
 const SEED = 6;
 /** A seed that exposes the mutants (deliberately injected bugs) within few runs. */

@@ -79,12 +79,12 @@ describe("the build", () => {
     ]);
   });
 
-  it("fails with the file's name when a file can't be compiled or imports from proof/", () => {
-    expect(() => buildProject({ "repl/a.ts": "enum A { b }" })).toThrow(
-      "repl/a.ts can't be built",
+  it("fails with the file's name when a file can't be compiled or imports from test/", () => {
+    expect(() => buildProject({ "services/a.ts": "enum A { b }" })).toThrow(
+      "services/a.ts can't be built",
     );
-    expect(() => buildProject({ "repl/a.ts": 'import "../proof/b.ts";' })).toThrow(
-      "repl/a.ts needs proof/b.ts",
+    expect(() => buildProject({ "services/a.ts": 'import "../test/b.ts";' })).toThrow(
+      "services/a.ts needs test/b.ts",
     );
   });
 });

@@ -16,7 +16,7 @@ import {
 import { ROOT } from "#harness/root";
 import { testServers } from "#harness/servers";
 import { waitFor } from "#harness/waits";
-import { type Operation, parseOperations } from "../../proof/fuzz/operations.ts";
+import { type Operation, parseOperations } from "../proof/fuzz/operations.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const BACKUPS = join(ROOT, "test/support/earlier-version");

@@ -2,15 +2,15 @@
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { createRegistry } from "#shared/domain/registry";
-import { findProblem } from "../../proof/fuzz/check-response.ts";
-import { fuzzConsumer } from "../../proof/fuzz/consumer.ts";
-import { fuzzDecoder } from "../../proof/fuzz/decoder.ts";
-import { measureLongestBlock } from "../../proof/fuzz/event-loop.ts";
-import { fuzzLimits } from "../../proof/fuzz/limits.ts";
-import { parseOperations } from "../../proof/fuzz/operations.ts";
-import { openProduct } from "../../proof/fuzz/product.ts";
-import { fuzzRest } from "../../proof/fuzz/rest.ts";
 import { contracts } from "../../services/contracts.ts";
+import { findProblem } from "../proof/fuzz/check-response.ts";
+import { fuzzConsumer } from "../proof/fuzz/consumer.ts";
+import { fuzzDecoder } from "../proof/fuzz/decoder.ts";
+import { measureLongestBlock } from "../proof/fuzz/event-loop.ts";
+import { fuzzLimits } from "../proof/fuzz/limits.ts";
+import { parseOperations } from "../proof/fuzz/operations.ts";
+import { openProduct } from "../proof/fuzz/product.ts";
+import { fuzzRest } from "../proof/fuzz/rest.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const registry = createRegistry(contracts);

@@ -13,7 +13,7 @@ import { buildSandboxSettings, SANDBOX_SECRET } from "#harness/paying";
 import { ADMIN, allServices, type Body, Rest } from "#harness/product";
 import { ROOT } from "#harness/root";
 import { waitFor } from "#harness/waits";
-import { startSandbox } from "../../sandbox/server.ts";
+import { startSandbox } from "../../cli/sandbox/server.ts";
 import { contracts } from "../../services/contracts.ts";
 import { read } from "../support/stored-formats/answers.ts";
 import { CHANGED, omitTradespersonPosts } from "../support/stored-formats/changed.ts";

@@ -4,7 +4,7 @@ import { DAY_MS } from "#backbone/basics";
 import { expectBooksToBalance } from "#harness/court";
 import { buildWorkSlot, Market } from "#harness/market";
 import type { Body, Person } from "#harness/product";
-import { PAYOUT_STATEMENT_TEXT } from "../../../sandbox/funds.ts";
+import { PAYOUT_STATEMENT_TEXT } from "../../../cli/sandbox/funds.ts";
 import {
   createKeyForbiddenError,
   createProviderUnavailableError,

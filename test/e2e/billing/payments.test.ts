@@ -8,7 +8,7 @@ import { expectBooksToBalance } from "#harness/court";
 import { CARD, SANDBOX_SECRET } from "#harness/paying";
 import type { Body } from "#harness/product";
 import { waitFor } from "#harness/waits";
-import { signWebhook } from "../../../sandbox/webhooks.ts";
+import { signWebhook } from "../../../cli/sandbox/webhooks.ts";
 import { payments } from "../../../services/billing/card-payments/repository.ts";
 import { eventOf, setUpPayments } from "../../support/fixtures/payments.ts";
 import { allowServerErrors } from "../../support/server-errors.ts";

@@ -7,7 +7,7 @@ import { expect, it } from "@jest/globals";
 import { buildOfferLines, buildWorkSlot, Market } from "#harness/market";
 import { CARD } from "#harness/paying";
 import type { Body } from "#harness/product";
-import { PAYOUT_STATEMENT_TEXT } from "../../../sandbox/funds.ts";
+import { PAYOUT_STATEMENT_TEXT } from "../../../cli/sandbox/funds.ts";
 import { BOB as PAULS_IBAN, ANN as SAMS_IBAN } from "../../support/bank-files.ts";
 import { setUpBookkeeper } from "../../support/fixtures/bookkeeper.ts";
 

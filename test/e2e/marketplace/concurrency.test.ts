@@ -15,7 +15,7 @@ import {
   startProduct,
 } from "#harness/product";
 import { waitFor } from "#harness/waits";
-import { checkDeals } from "../../../proof/faults/lib/deals.ts";
+import { checkDeals } from "../../proof/faults/lib/deals.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const MINUTE = 60_000;

@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body } from "#harness/product";
 import { waitFor } from "#harness/waits";
-import { deliveries } from "../../../repl/deliveries.ts";
+import { deliveries } from "../../../cli/repl/deliveries.ts";
 import { openProduct } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { SmtpPeer } from "../../support/peers/smtp.ts";

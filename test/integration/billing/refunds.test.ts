@@ -6,7 +6,7 @@ import { createWorld } from "#harness/cluster";
 import { buildSandboxSettings, SANDBOX_SECRET } from "#harness/paying";
 import { waitFor } from "#harness/waits";
 import type { Actor } from "#shared/actor";
-import { startSandbox } from "../../../sandbox/server.ts";
+import { startSandbox } from "../../../cli/sandbox/server.ts";
 import billing from "../../../services/billing/billing.service.ts";
 import {
   newPayment,

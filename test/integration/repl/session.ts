@@ -3,7 +3,7 @@
  * child process.
  */
 import type { ServiceSchema } from "moleculer";
-import { openRepl } from "../../../repl/open.ts";
+import { openRepl } from "../../../cli/repl/open.ts";
 import analyticsService from "../../../services/analytics/analytics.service.ts";
 import { analytics } from "../../../services/analytics/contract.ts";
 import billingService from "../../../services/billing/billing.service.ts";

@@ -11,7 +11,7 @@ import { Rest } from "#harness/product";
 import { BIN_DIR, ROOT } from "../../../cli/installation/folders.ts";
 import { fetchReadiness } from "../../../cli/supervisor/readiness.ts";
 import { formatElapsed, say } from "../../../cli/terminal/say.ts";
-import { Network, ROUTER_ADDRESS } from "../../../proof/faults/partitions/network.ts";
+import { Network, ROUTER_ADDRESS } from "../../proof/faults/partitions/network.ts";
 import { Host, mountEtc } from "./host.ts";
 import { preparePackages } from "./packages.ts";
 import { isOpen, makePassword, startCaddy, until } from "./servers.ts";

@@ -8,8 +8,8 @@ import { BIN_DIR } from "../../../cli/installation/folders.ts";
 import { findMongod } from "../../../cli/servers/mongod-binary.ts";
 import { findRabbit } from "../../../cli/servers/rabbitmq-binary.ts";
 import { which } from "../../../cli/system/processes.ts";
-import { FEW_THREADS_FLAGS } from "../../../proof/faults/partitions/broker.ts";
 import { ensureTool } from "../../../scripts/testing/tools.ts";
+import { FEW_THREADS_FLAGS } from "../../proof/faults/partitions/broker.ts";
 
 const writeUnit = (name: string, ...lines: string[]): string =>
   `cat >/etc/systemd/system/${name}.service <<'END'\n${lines.join("\n")}\nEND`;

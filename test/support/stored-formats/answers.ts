@@ -1,7 +1,7 @@
 /** Reads everything that the API shows to a user, by following the ids in its lists. */
 import { createHash } from "node:crypto";
 import type { Body } from "#harness/product";
-import type { Operation } from "../../../proof/fuzz/operations.ts";
+import type { Operation } from "../../proof/fuzz/operations.ts";
 
 export interface Reading {
   /** The e-mail address of the user who made the request, or the name of the API key. */

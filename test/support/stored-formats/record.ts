@@ -12,7 +12,7 @@ import { buildSandboxSettings, getWebhookUrl, SANDBOX_SECRET } from "#harness/pa
 import { ADMIN, type Body, Rest } from "#harness/product";
 import { waitFor } from "#harness/waits";
 import type { Env } from "#shared/settings/env";
-import { parseOperations } from "../../../proof/fuzz/operations.ts";
+import { parseOperations } from "../../proof/fuzz/operations.ts";
 import {
   addFilesAndSecrets,
   addWebhook,
@@ -61,7 +61,9 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
   const { AMQP_URL, DB_PREFIX } = world.env;
   let stoppedAt: Date | undefined;
   const clock = (): Date => new Date(stoppedAt ?? Date.now());
-  const sandbox = await (await release.load("sandbox/server.ts"))?.startSandbox({
+  const sandbox = await (
+    await release.load("cli/sandbox/server.ts", "sandbox/server.ts")
+  )?.startSandbox({
     secret: SANDBOX_SECRET,
     clock,
   });

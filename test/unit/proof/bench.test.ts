@@ -6,27 +6,27 @@ import { describe, expect, it } from "@jest/globals";
 import { percentile } from "#harness/figures";
 import { LAST_RELEASE } from "#harness/releases";
 import { ROOT } from "#harness/root";
-import type { Bench } from "../../../proof/bench/lib/bench.ts";
-import { BenchRunner } from "../../../proof/bench/lib/bench.ts";
-import { runAtSteadyRate } from "../../../proof/bench/lib/load.ts";
-import { buildStealWarnings } from "../../../proof/bench/lib/machine.ts";
-import { parseArguments } from "../../../proof/bench/lib/options.ts";
-import { plot } from "../../../proof/bench/lib/plot.ts";
+import type { Bench } from "../../proof/bench/lib/bench.ts";
+import { BenchRunner } from "../../proof/bench/lib/bench.ts";
+import { runAtSteadyRate } from "../../proof/bench/lib/load.ts";
+import { buildStealWarnings } from "../../proof/bench/lib/machine.ts";
+import { parseArguments } from "../../proof/bench/lib/options.ts";
+import { plot } from "../../proof/bench/lib/plot.ts";
 import {
   formatAsMarkdown,
   formatAsText,
   mergeResults,
   type Report,
   withoutOtherCommit,
-} from "../../../proof/bench/lib/report.ts";
-import { readSavedResults } from "../../../proof/bench/lib/session.ts";
+} from "../../proof/bench/lib/report.ts";
+import { readSavedResults } from "../../proof/bench/lib/session.ts";
 import {
   type BenchResult,
   getFigure,
   median,
   summarizeRounds,
-} from "../../../proof/bench/lib/summary.ts";
-import { resolveCode } from "../../../proof/bench/product/checkout.ts";
+} from "../../proof/bench/lib/summary.ts";
+import { resolveCode } from "../../proof/bench/product/checkout.ts";
 
 const OPTIONS = parseArguments(["--rounds", "3"], ["B1"]);
 const knownIds = ["B1", "B2"];

@@ -9,8 +9,8 @@ import {
   isClean,
   type RowFacts,
   type Snapshot,
-} from "../../../proof/faults/lib/checker.ts";
-import { toCountedEffects } from "../../../proof/faults/lib/effects.ts";
+} from "../../proof/faults/lib/checker.ts";
+import { toCountedEffects } from "../../proof/faults/lib/effects.ts";
 
 const row = (eventId: string, fields: Partial<RowFacts> = {}): RowFacts => ({
   id: eventId,

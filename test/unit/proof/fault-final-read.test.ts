@@ -1,6 +1,6 @@
 /** Tests how the fault suite reads the final state once the system is idle. */
 import { describe, expect, it } from "@jest/globals";
-import { readWhenQuiet } from "../../../proof/faults/lib/read-when-quiet.ts";
+import { readWhenQuiet } from "../../proof/faults/lib/read-when-quiet.ts";
 
 const idle = { queues: [], jobs: [], rows: [], consumers: [] };
 const withDueJob = { ...idle, jobs: [{ service: "notifications", id: "digest/1" }] };

@@ -5,18 +5,18 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { LAST_RELEASE } from "#harness/releases";
 import { ROOT } from "#harness/root";
-import { loadScenarios, selectScenarios } from "../../../proof/faults/lib/catalog.ts";
-import { mutants, mutatedFiles } from "../../../proof/faults/lib/mutants.ts";
+import { findTier, listTestFiles } from "../../../scripts/testing/suites.ts";
+import { loadScenarios, selectScenarios } from "../../proof/faults/lib/catalog.ts";
+import { mutants, mutatedFiles } from "../../proof/faults/lib/mutants.ts";
 import {
   type FaultReport,
   formatMeasurement,
   mergeRun,
   readReport,
   renderPage,
-} from "../../../proof/faults/lib/report.ts";
-import { type Scenario, withoutDurations } from "../../../proof/faults/lib/scenario.ts";
-import { hasReached } from "../../../proof/faults/lib/token.ts";
-import { findTier, listTestFiles } from "../../../scripts/testing/suites.ts";
+} from "../../proof/faults/lib/report.ts";
+import { type Scenario, withoutDurations } from "../../proof/faults/lib/scenario.ts";
+import { hasReached } from "../../proof/faults/lib/token.ts";
 
 describe("fault suite helpers", () => {
   const scenarios = [

@@ -1,9 +1,9 @@
 /** Tests that the marketplace's consistency checker finds disagreements between jobs, reserved hours and money. */
 import { describe, expect, it } from "@jest/globals";
-import { type Deals, findDealErrors } from "../../../proof/faults/lib/deals.ts";
 import { newPayment } from "../../../services/billing/card-payments/model.ts";
 import { applyJobEventToEarning } from "../../../services/billing/payouts/model.ts";
 import type { JobDoc } from "../../../services/marketplace/jobs/model.ts";
+import { type Deals, findDealErrors } from "../../proof/faults/lib/deals.ts";
 
 const now = new Date("2027-01-01T12:00:00Z");
 const subject = { type: "quote" as const, id: "quote" };

@@ -2,7 +2,7 @@
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it, jest } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
-import { health } from "../../../repl/health.ts";
+import { health } from "../../../cli/repl/health.ts";
 
 const queue = { name: "lab.q", messages: 3, consumers: 1 };
 const actionResults: Record<string, () => Promise<unknown>> = {

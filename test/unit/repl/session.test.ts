@@ -3,8 +3,8 @@ import { expect, it } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
 import { checkAccess } from "#shared/access/access";
 import type { Actor } from "#shared/actor";
-import { createAsk, makeReadOnly } from "../../../repl/command.ts";
-import { stopOnce } from "../../../repl/open.ts";
+import { createAsk, makeReadOnly } from "../../../cli/repl/command.ts";
+import { stopOnce } from "../../../cli/repl/open.ts";
 
 it("concurrent calls to stop the REPL (`quit` plus the end of the input) stop the broker only once", async () => {
   let stops = 0;

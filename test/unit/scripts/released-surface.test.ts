@@ -8,7 +8,7 @@ import Type, { type TObject } from "typebox";
 import type { ReplCommand } from "#backbone/repl";
 import { type ActionDef, type Contract, event } from "#shared/contract";
 import { integer, oneOf } from "#shared/settings/setting-readers";
-import { dlq } from "../../../repl/dlq.ts";
+import { dlq } from "../../../cli/repl/dlq.ts";
 import {
   buildActionSurface,
   type ServiceLike,
