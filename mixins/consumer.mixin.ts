@@ -4,11 +4,14 @@
  */
 
 import type { Service, ServiceSchema } from "moleculer";
+import { normalizeServiceName } from "./base/contracts/schema/checked-action.ts";
+import { SetupError } from "./base/util/errors/setup-error.ts";
+import { asMixin } from "./base/util/process/moleculer.ts";
+import { getField } from "./base/util/values/get-field.ts";
 import { createCompensationJob, hasOnDeadLetterHook } from "./consumer/compensation.ts";
 import { Consumer } from "./consumer/consumer.ts";
 import { listExtraDelays } from "./consumer/handler-options.ts";
 import { listHandledPatterns } from "./consumer/skipped-events.ts";
-import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
 import { deadLetterActions } from "./dead-letters/actions.ts";
 import { DeadLetterArchiver } from "./dead-letters/archiver.ts";
 import { recordService } from "./installation/databases.ts";
@@ -21,9 +24,6 @@ import { buildHandlers } from "./service/consumes.ts";
 import { jobActions, keepApplicationActions } from "./service/job-actions.ts";
 import { startStep } from "./service/start-step.ts";
 import { stopBeforeService } from "./service/stop-work.ts";
-import { SetupError } from "./util/errors/setup-error.ts";
-import { asMixin } from "./util/process/moleculer.ts";
-import { getField } from "./util/values/get-field.ts";
 
 export interface ConsumingService extends Service {
   consumer: Consumer;

@@ -11,7 +11,15 @@ import {
   type ServiceSchema,
 } from "moleculer";
 import type { Db } from "mongodb";
-import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "./base/contracts/schema/checked-action.ts";
+import { SetupError } from "./base/util/errors/setup-error.ts";
+import {
+  FINGERPRINT_PREFIX,
+  fingerprintUser,
+  SYSTEM_ACTOR,
+} from "./base/util/process/actor.ts";
+import { asMixin } from "./base/util/process/moleculer.ts";
+import { getField } from "./base/util/values/get-field.ts";
 import { readResponse } from "./idempotency/answer.ts";
 import { readCallerFields, recordMetaChanges } from "./idempotency/caller-meta.ts";
 import { type Command, commandKey, runOnce } from "./idempotency/command.ts";
@@ -25,14 +33,6 @@ import { StreamDigest } from "./idempotency/stream-digest.ts";
 import type { KeyedMeta } from "./outbox/join-or-begin.ts";
 import type { Store } from "./outbox/store.ts";
 import { buildCause, getBackbone } from "./service/backbone-of-service.ts";
-import { SetupError } from "./util/errors/setup-error.ts";
-import {
-  FINGERPRINT_PREFIX,
-  fingerprintUser,
-  SYSTEM_ACTOR,
-} from "./util/process/actor.ts";
-import { asMixin } from "./util/process/moleculer.ts";
-import { getField } from "./util/values/get-field.ts";
 
 /** The fields of `ctx.meta` that `idempotencyMixin()` reads and sets. */
 export interface IdempotencyMeta extends KeyedMeta {

@@ -1,7 +1,9 @@
 /** Defines `jobsMixin()`, which runs the background jobs and timers that a service's transactions schedule. */
 
 import type { Service, ServiceSchema } from "moleculer";
-import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "./base/contracts/schema/checked-action.ts";
+import { rejectUnknownOptions } from "./base/util/errors/unknown-options.ts";
+import { asMixin } from "./base/util/process/moleculer.ts";
 import { recordService } from "./installation/databases.ts";
 import type { AnyJobKind } from "./jobs/job.ts";
 import type { InlineJobKind } from "./jobs/job-kind.ts";
@@ -15,8 +17,6 @@ import { sampleSchedules } from "./service/metrics.ts";
 import { createPendingCheck } from "./service/pending-events.ts";
 import { startStep } from "./service/start-step.ts";
 import { stopBeforeService } from "./service/stop-work.ts";
-import { rejectUnknownOptions } from "./util/errors/unknown-options.ts";
-import { asMixin } from "./util/process/moleculer.ts";
 
 interface ServiceWithJobs extends Service {
   jobs: JobRunner<string>;

@@ -5,7 +5,9 @@
 
 import type { Context, Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
-import { checkedAction } from "./contracts/schema/checked-action.ts";
+import { checkedAction } from "./base/contracts/schema/checked-action.ts";
+import type { Metrics } from "./base/telemetry/metrics.ts";
+import { asMixin } from "./base/util/process/moleculer.ts";
 import { readConsumerStats } from "./health/consumer-stats.ts";
 import { readFlow } from "./health/flow.ts";
 import { ProgressMonitor } from "./health/monitor.ts";
@@ -18,8 +20,6 @@ import { Relay, type RelayStatus } from "./relay/relay.ts";
 import { getBackbone } from "./service/backbone-of-service.ts";
 import { pauseActions } from "./service/pause-actions.ts";
 import { retireSchedules } from "./service/schedule-actions.ts";
-import type { Metrics } from "./telemetry/metrics.ts";
-import { asMixin } from "./util/process/moleculer.ts";
 
 interface RelayService extends Service {
   relay: Relay;

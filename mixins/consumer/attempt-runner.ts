@@ -3,24 +3,24 @@
  * step on MongoDB and RabbitMQ.
  */
 
-import type { Refusal } from "../amqp/envelope.ts";
-import { CopyRefusedError } from "../amqp/send-copy.ts";
-import type { Delivery } from "../amqp/subscription.ts";
-import type { Logger } from "../contracts/tools.ts";
-import { LetterClosed, recordDropped } from "../dead-letters/closed.ts";
-import type { DeadLetter } from "../dead-letters/dead-letter.ts";
-import { EventClosedError } from "../dead-letters/errors.ts";
-import { findProcessedIds, isInboxDuplicate } from "../idempotency/inbox.ts";
+import type { Refusal } from "../base/amqp/envelope.ts";
+import { CopyRefusedError } from "../base/amqp/send-copy.ts";
+import type { Delivery } from "../base/amqp/subscription.ts";
+import type { Logger } from "../base/contracts/tools.ts";
 import {
   BookkeepingError,
   bookkeeping,
   countsAsAttempt,
   getErrorCode,
   messageOfError,
-} from "../util/errors/failure.ts";
-import { describeError, logStack } from "../util/errors/report.ts";
-import { LogThrottle } from "../util/process/repeats.ts";
-import { groupBy } from "../util/values/records.ts";
+} from "../base/util/errors/failure.ts";
+import { describeError, logStack } from "../base/util/errors/report.ts";
+import { LogThrottle } from "../base/util/process/repeats.ts";
+import { groupBy } from "../base/util/values/records.ts";
+import { LetterClosed, recordDropped } from "../dead-letters/closed.ts";
+import type { DeadLetter } from "../dead-letters/dead-letter.ts";
+import { EventClosedError } from "../dead-letters/errors.ts";
+import { findProcessedIds, isInboxDuplicate } from "../idempotency/inbox.ts";
 import type { ConsumerMeter } from "./consumer-meter.ts";
 import {
   type AttemptResult,

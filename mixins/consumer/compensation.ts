@@ -4,8 +4,11 @@
  * in it delays neither the dead letter nor the queue.
  */
 import type { ConsumeMessage } from "amqplib";
-import { decode } from "../amqp/envelope.ts";
-import { readEventMeta } from "../amqp/message.ts";
+import { decode } from "../base/amqp/envelope.ts";
+import { readEventMeta } from "../base/amqp/message.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import type { Doc } from "../base/mongo/session-collection.ts";
+import { UnavailableError } from "../base/util/errors/errors.ts";
 import { type Archive, COMPENSATION_JOB } from "../dead-letters/archive-batch.ts";
 import { loadContent } from "../dead-letters/body.ts";
 import {
@@ -16,11 +19,8 @@ import {
 import { INBOX } from "../idempotency/inbox.ts";
 import type { AnyJobKind, JobTools } from "../jobs/job.ts";
 import { validateAndComplete } from "../jobs/kinds.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import type { Doc } from "../mongo/session-collection.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { UnavailableError } from "../util/errors/errors.ts";
 import { acceptsEvent, findHandler, type Handlers } from "./handler.ts";
 
 export const hasOnDeadLetterHook = (handlers: Handlers, eventType: string): boolean =>

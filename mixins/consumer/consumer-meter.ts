@@ -1,7 +1,8 @@
 /** Counts what happens to a consumer's messages, for the metrics and the health check. */
-import type { DeliveryState } from "../amqp/delivery.ts";
+
 import type { Backbone } from "../backbone.ts";
-import type { ConsumerReport } from "../util/process/activity.ts";
+import type { DeliveryState } from "../base/amqp/delivery.ts";
+import type { ConsumerReport } from "../base/util/process/activity.ts";
 import type { WorkItem } from "./work-item.ts";
 
 /**

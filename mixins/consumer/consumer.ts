@@ -17,33 +17,33 @@
  * that no other node gets a later message first.
  */
 
-import { readDeliveryState } from "../amqp/delivery.ts";
+import type { Backbone } from "../backbone.ts";
+import { readDeliveryState } from "../base/amqp/delivery.ts";
 import {
   decode,
   type IncomingEvent,
   type Refusal,
   type UnknownTypeFilter,
-} from "../amqp/envelope.ts";
-import { readEventMeta } from "../amqp/message.ts";
-import { findMisrouting } from "../amqp/misrouting.ts";
-import type { ConsumerState } from "../amqp/probing.ts";
-import { ConfirmedPublisher } from "../amqp/publisher.ts";
-import { queueDepths } from "../amqp/queue-depths.ts";
-import { createCopySender } from "../amqp/send-copy.ts";
-import { type Delivery, Subscription } from "../amqp/subscription.ts";
-import type { Backbone } from "../backbone.ts";
-import type { Tools } from "../contracts/tools.ts";
-import { describePause, type PauseDoc } from "../installation/pauses.ts";
-import { UnavailableError } from "../util/errors/errors.ts";
+} from "../base/amqp/envelope.ts";
+import { readEventMeta } from "../base/amqp/message.ts";
+import { findMisrouting } from "../base/amqp/misrouting.ts";
+import type { ConsumerState } from "../base/amqp/probing.ts";
+import { ConfirmedPublisher } from "../base/amqp/publisher.ts";
+import { queueDepths } from "../base/amqp/queue-depths.ts";
+import { createCopySender } from "../base/amqp/send-copy.ts";
+import { type Delivery, Subscription } from "../base/amqp/subscription.ts";
+import type { Tools } from "../base/contracts/tools.ts";
+import { UnavailableError } from "../base/util/errors/errors.ts";
 import {
   isInfrastructureFailure,
   isServiceUnavailable,
   isTransient,
   messageOfError,
-} from "../util/errors/failure.ts";
-import type { Worker, WorkerReport } from "../util/process/activity.ts";
-import { withLogContext } from "../util/process/log-context.ts";
-import { Pause } from "../util/time/pause.ts";
+} from "../base/util/errors/failure.ts";
+import type { Worker, WorkerReport } from "../base/util/process/activity.ts";
+import { withLogContext } from "../base/util/process/log-context.ts";
+import { Pause } from "../base/util/time/pause.ts";
+import { describePause, type PauseDoc } from "../installation/pauses.ts";
 import { AttemptRunner } from "./attempt-runner.ts";
 import { BatchScheduler } from "./batching/batch-scheduler.ts";
 import { ConsumerMeter } from "./consumer-meter.ts";

@@ -6,8 +6,8 @@
  * The functions are generators. The consumer executes each yielded step and passes its result back, so this logic can
  * be tested without servers.
  */
-import type { DeliveryState } from "../amqp/delivery.ts";
-import { RETRY_DELAYS_S } from "../amqp/names.ts";
+import type { DeliveryState } from "../base/amqp/delivery.ts";
+import { RETRY_DELAYS_S } from "../base/amqp/names.ts";
 import {
   countMaxAttempts,
   type NextStep,

@@ -4,8 +4,9 @@
  */
 
 import type { Filter } from "mongodb";
-import { blankBody, listPersonalEventTypes } from "../contracts/personal.ts";
-import type { Registry } from "../contracts/registry.ts";
+import { blankBody, listPersonalEventTypes } from "../base/contracts/personal.ts";
+import type { Registry } from "../base/contracts/registry.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 import {
   DEAD_LETTER_CHUNKS,
   DEAD_LETTERS,
@@ -14,7 +15,6 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { eraseResponses } from "../idempotency/blank-answers.ts";
 import { eraseFailedJobs } from "../jobs/failed-jobs.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
 import { DELAYED_EVENTS, type DelayedRow } from "../outbox/delayed-events.ts";
 import { rememberErased } from "../outbox/erased-people.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";

@@ -3,10 +3,11 @@
  * before the first erasure, and may commit a copy of it afterwards. MongoDB reports no conflict in that case, because
  * the two transactions write different documents.
  */
+
+import { later } from "../base/util/time/clock.ts";
 import { type JobKind, untilDone } from "../jobs/job.ts";
 import type { NewJob } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { later } from "../util/time/clock.ts";
 
 /**
  * How long after a user's data were erased they are erased a second time, in case concurrent work has stored a copy.

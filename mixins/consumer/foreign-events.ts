@@ -2,8 +2,8 @@
  * Recognises events that other teams publish and that none of our contracts declares. Such events must not become dead
  * letters.
  */
-import type { UnknownTypeFilter } from "../amqp/envelope.ts";
-import type { Registry } from "../contracts/registry.ts";
+import type { UnknownTypeFilter } from "../base/amqp/envelope.ts";
+import type { Registry } from "../base/contracts/registry.ts";
 import { matches } from "./handler.ts";
 
 /** The maximum length of an event type or version, which is AMQP's limit for a routing key. */

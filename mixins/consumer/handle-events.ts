@@ -2,7 +2,7 @@
  * Makes one attempt to handle an event, or a batch of events, in a transaction that also marks them as handled in the
  * inbox.
  */
-import { RolledBack } from "../mongo/guard-session.ts";
+import { RolledBack } from "../base/mongo/guard-session.ts";
 import { tryWithDeferredInboxWrite } from "./batching/deferred-claim.ts";
 import { runInboxTransaction } from "./inbox-transaction.ts";
 import { runWithSkipRules } from "./skipped-events.ts";

@@ -1,5 +1,5 @@
 /** Enforces the time limit of event handlers. */
-import { HandlerTimeoutError } from "../util/errors/errors.ts";
+import { HandlerTimeoutError } from "../base/util/errors/errors.ts";
 import type { EventHandler } from "./handler.ts";
 
 /**

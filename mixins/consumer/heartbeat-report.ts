@@ -2,7 +2,7 @@
  * Describes a consumer's unacknowledged messages for the node's periodic status report, the heartbeat. It is computed
  * once per heartbeat, so it costs nothing per message.
  */
-import type { ConsumerReport } from "../util/process/activity.ts";
+import type { ConsumerReport } from "../base/util/process/activity.ts";
 import type { BatchPlan } from "./batching/next-batch.ts";
 import { HANDLER_TIMEOUT_MS } from "./handler-timeout.ts";
 import type { WorkItem } from "./work-item.ts";

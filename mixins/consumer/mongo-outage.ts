@@ -3,8 +3,8 @@
  * outage, because it may concern only one document, one collection or another client. So this class makes a test write
  * that involves no event.
  */
-import { backOff } from "../util/time/back-off.ts";
-import { Pause } from "../util/time/pause.ts";
+import { backOff } from "../base/util/time/back-off.ts";
+import { Pause } from "../base/util/time/pause.ts";
 
 export interface MongoOutageOptions {
   /**

@@ -1,7 +1,7 @@
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { withTransaction } from "../base/mongo/with-transaction.ts";
+import { newId } from "../base/util/values/ids.ts";
 import { addInboxEntries, INBOX, inboxKey } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { withTransaction } from "../mongo/with-transaction.ts";
-import { newId } from "../util/values/ids.ts";
 import type { ConsumerContext } from "./work-item.ts";
 
 /**

@@ -3,9 +3,9 @@
  * it still fails, the event becomes a dead letter. During an outage, an event waits for up to a day without using up an
  * attempt.
  */
-import type { DeliveryState } from "../amqp/delivery.ts";
-import { DELIVERY_LIMIT, RETRY_DELAYS_S } from "../amqp/names.ts";
-import { DAY_MS } from "../util/time/clock.ts";
+import type { DeliveryState } from "../base/amqp/delivery.ts";
+import { DELIVERY_LIMIT, RETRY_DELAYS_S } from "../base/amqp/names.ts";
+import { DAY_MS } from "../base/util/time/clock.ts";
 
 /**
  * Returns what follows a failed attempt: an immediate retry, a delayed retry, or a dead letter.

@@ -7,10 +7,14 @@
  */
 import type { ConsumeMessage } from "amqplib";
 import type { Db, UpdateFilter } from "mongodb";
-import { type Failure, failureHeaders } from "../amqp/delivery.ts";
-import type { Refusal } from "../amqp/envelope.ts";
-import { HEADER, type QueueNames } from "../amqp/names.ts";
-import type { SendCopy } from "../amqp/send-copy.ts";
+import { type Failure, failureHeaders } from "../base/amqp/delivery.ts";
+import type { Refusal } from "../base/amqp/envelope.ts";
+import { HEADER, type QueueNames } from "../base/amqp/names.ts";
+import type { SendCopy } from "../base/amqp/send-copy.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { bookkeeping } from "../base/util/errors/failure.ts";
+import { RecordedError, toErrorReport } from "../base/util/errors/report.ts";
+import { crashPoint } from "../base/util/process/crash-point.ts";
 import {
   ATTEMPTS,
   type AttemptsEntry,
@@ -19,10 +23,6 @@ import {
   type FailedAttempt,
 } from "../dead-letters/dead-letter.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { bookkeeping } from "../util/errors/failure.ts";
-import { RecordedError, toErrorReport } from "../util/errors/report.ts";
-import { crashPoint } from "../util/process/crash-point.ts";
 import type { RecordedAttempts } from "./delivery-steps.ts";
 import type { NextStep } from "./retry-policy.ts";
 import type { ConsumerContext, WorkItem } from "./work-item.ts";

@@ -1,20 +1,20 @@
 /** Calls the handlers of the events that share one transaction. */
-import type { EventName } from "../contracts/contract.ts";
-import { findErasedPersonId } from "../contracts/personal.ts";
-import { Batch } from "../mongo/batching/batch.ts";
-import { deepCopy } from "../mongo/deep-copy.ts";
-import { CallbackRun } from "../mongo/run.ts";
-import { runInScope } from "../mongo/scope.ts";
-import type { TransactionAttempt } from "../mongo/transaction-attempt.ts";
-import { openTx } from "../outbox/tx.ts";
+import type { EventName } from "../base/contracts/contract.ts";
+import { findErasedPersonId } from "../base/contracts/personal.ts";
+import { Batch } from "../base/mongo/batching/batch.ts";
+import { deepCopy } from "../base/mongo/deep-copy.ts";
+import { CallbackRun } from "../base/mongo/run.ts";
+import { runInScope } from "../base/mongo/scope.ts";
+import type { TransactionAttempt } from "../base/mongo/transaction-attempt.ts";
 import {
   continueRequest,
   continueTrace,
   deriveEventMeta,
-} from "../telemetry/propagation.ts";
-import { withSpan } from "../telemetry/span.ts";
-import { rethrowFromApplication } from "../util/errors/origin.ts";
-import { isolateContext } from "../util/process/async-context.ts";
+} from "../base/telemetry/propagation.ts";
+import { withSpan } from "../base/telemetry/span.ts";
+import { rethrowFromApplication } from "../base/util/errors/origin.ts";
+import { isolateContext } from "../base/util/process/async-context.ts";
+import { openTx } from "../outbox/tx.ts";
 import { erasePerson } from "./erase-person.ts";
 import type { EventHandler, EventWithTx } from "./handler.ts";
 import { HandlerTimeout } from "./handler-timeout.ts";

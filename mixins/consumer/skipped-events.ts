@@ -6,9 +6,12 @@
  * If no release has a handler, the event is recorded as skipped in the inbox. A later delivery that finds a handler
  * deletes that entry, and handles the event.
  */
-import type { IncomingEvent } from "../amqp/envelope.ts";
-import type { Subscriber } from "../amqp/topology.ts";
-import type { Registry } from "../contracts/registry.ts";
+import type { IncomingEvent } from "../base/amqp/envelope.ts";
+import type { Subscriber } from "../base/amqp/topology.ts";
+import type { Registry } from "../base/contracts/registry.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { UnavailableError } from "../base/util/errors/errors.ts";
+import { bookkeeping } from "../base/util/errors/failure.ts";
 import {
   INBOX,
   type InboxEntry,
@@ -16,9 +19,6 @@ import {
   isInboxDuplicate,
   SKIPPED_FILTER,
 } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { UnavailableError } from "../util/errors/errors.ts";
-import { bookkeeping } from "../util/errors/failure.ts";
 import {
   type EventHandler,
   type Handlers,

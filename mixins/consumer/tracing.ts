@@ -1,7 +1,7 @@
+import { startCopySpan, startProcessSpan } from "../base/telemetry/message-spans.ts";
+import { inSpan, type Span, withSpan } from "../base/telemetry/span.ts";
 import { LetterClosed } from "../dead-letters/closed.ts";
 import { isInboxDuplicate } from "../idempotency/inbox.ts";
-import { startCopySpan, startProcessSpan } from "../telemetry/message-spans.ts";
-import { inSpan, type Span, withSpan } from "../telemetry/span.ts";
 import type { NextStep } from "./retry-policy.ts";
 import type { ConsumerContext, WorkItem } from "./work-item.ts";
 

@@ -1,11 +1,11 @@
 /** The types that describe a message while a consumer processes it. */
 import type { Db } from "mongodb";
-import type { DeliveryState } from "../amqp/delivery.ts";
-import type { IncomingEvent } from "../amqp/envelope.ts";
-import type { Delivery } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
-import type { Tools } from "../contracts/tools.ts";
-import type { Span } from "../telemetry/span.ts";
+import type { DeliveryState } from "../base/amqp/delivery.ts";
+import type { IncomingEvent } from "../base/amqp/envelope.ts";
+import type { Delivery } from "../base/amqp/subscription.ts";
+import type { Tools } from "../base/contracts/tools.ts";
+import type { Span } from "../base/telemetry/span.ts";
 import type { Candidate } from "./batching/next-batch.ts";
 import type { EventHandler } from "./handler.ts";
 

@@ -3,8 +3,8 @@
  * callers. If the option `tenantField` is set, each returned dead letter also has that field.
  */
 import Type, { type Static } from "typebox";
-import type { FieldsOf } from "../contracts/contract.ts";
-import { nullable, oneOf, Time, text } from "../contracts/schema/fields.ts";
+import type { FieldsOf } from "../base/contracts/contract.ts";
+import { nullable, oneOf, Time, text } from "../base/contracts/schema/fields.ts";
 import { bulkActionSchemas } from "./bulk-action-schemas.ts";
 import {
   DeadLetterId,

@@ -5,9 +5,9 @@ import {
   type Actions,
   checkedAction,
   requireOperator,
-} from "../contracts/schema/checked-action.ts";
-import { closed } from "../contracts/schema/fields.ts";
-import { typedKeys } from "../util/values/records.ts";
+} from "../base/contracts/schema/checked-action.ts";
+import { closed } from "../base/contracts/schema/fields.ts";
+import { typedKeys } from "../base/util/values/records.ts";
 import { type DeadLetterAction, deadLetterSchemas } from "./action-schemas.ts";
 import { DeadLetterOperations } from "./operations.ts";
 

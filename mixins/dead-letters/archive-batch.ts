@@ -4,17 +4,17 @@
 
 import type { ConsumeMessage } from "amqplib";
 import type { ClientSession, Db } from "mongodb";
-import { readEventMeta } from "../amqp/message.ts";
 import type { Backbone } from "../backbone.ts";
-import { blankBody, findStoredPersonIds } from "../contracts/personal.ts";
-import type { Registry } from "../contracts/registry.ts";
+import { readEventMeta } from "../base/amqp/message.ts";
+import { blankBody, findStoredPersonIds } from "../base/contracts/personal.ts";
+import type { Registry } from "../base/contracts/registry.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import type { CallbackRun } from "../base/mongo/run.ts";
+import { withTransaction } from "../base/mongo/with-transaction.ts";
+import { deriveEventMeta } from "../base/telemetry/propagation.ts";
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import type { CallbackRun } from "../mongo/run.ts";
-import { withTransaction } from "../mongo/with-transaction.ts";
 import { checkErasedInTransaction } from "../outbox/erased-people.ts";
 import { openTx } from "../outbox/tx.ts";
-import { deriveEventMeta } from "../telemetry/propagation.ts";
 import { decideArchiving } from "./archive-decision.ts";
 import { toStoredBody, writeChunks } from "./body.ts";
 import { recordDropped } from "./closed.ts";

@@ -1,5 +1,5 @@
 /** Decides whether a message from a dead-letter queue creates a dead letter, reopens one, or is dropped. */
-import { newId } from "../util/values/ids.ts";
+import { newId } from "../base/util/values/ids.ts";
 import { type AuditEntry, buildFingerprint, type DeadLetter } from "./dead-letter.ts";
 import type { IncomingDeadLetter } from "./incoming.ts";
 

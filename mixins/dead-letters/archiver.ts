@@ -9,22 +9,22 @@
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConsumeMessage } from "amqplib";
-import { readDeliveryCount } from "../amqp/delivery.ts";
-import { OutageProber } from "../amqp/probing.ts";
-import { ConfirmedPublisher } from "../amqp/publisher.ts";
-import { createCopySender, type SendCopy } from "../amqp/send-copy.ts";
-import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
-import type { Logger } from "../contracts/tools.ts";
-import { eraseResponses } from "../idempotency/blank-answers.ts";
+import { readDeliveryCount } from "../base/amqp/delivery.ts";
+import { OutageProber } from "../base/amqp/probing.ts";
+import { ConfirmedPublisher } from "../base/amqp/publisher.ts";
+import { createCopySender, type SendCopy } from "../base/amqp/send-copy.ts";
+import { type Delivery, Subscription } from "../base/amqp/subscription.ts";
+import type { Logger } from "../base/contracts/tools.ts";
 import {
   affectsAllOperations,
   isInfrastructureFailure,
   messageOfError,
-} from "../util/errors/failure.ts";
-import type { Worker } from "../util/process/activity.ts";
-import { crashPoint } from "../util/process/crash-point.ts";
-import { typedKeys } from "../util/values/records.ts";
+} from "../base/util/errors/failure.ts";
+import type { Worker } from "../base/util/process/activity.ts";
+import { crashPoint } from "../base/util/process/crash-point.ts";
+import { typedKeys } from "../base/util/values/records.ts";
+import { eraseResponses } from "../idempotency/blank-answers.ts";
 import { type Archive, archiveBatch } from "./archive-batch.ts";
 import { deleteOrphanedChunks } from "./body.ts";
 import { brokerCauseHeaders } from "./incoming.ts";

@@ -4,8 +4,8 @@
  */
 import { isUtf8 } from "node:buffer";
 import { Binary, type ClientSession, type Db } from "mongodb";
-import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
-import { withTransaction } from "../mongo/with-transaction.ts";
+import { libraryCollection, toPrefixedName } from "../base/mongo/library-collection.ts";
+import { withTransaction } from "../base/mongo/with-transaction.ts";
 import type { StoredBody } from "./archive-decision.ts";
 import {
   DEAD_LETTER_CHUNKS,

@@ -3,7 +3,7 @@
  * to select them page by page, to change them, and to get the results.
  */
 import Type from "typebox";
-import { closed, Id, nullable, oneOf, Time } from "../contracts/schema/fields.ts";
+import { closed, Id, nullable, oneOf, Time } from "../base/contracts/schema/fields.ts";
 import { DeadLetterId, filterFields, replayFields, Status } from "./fields.ts";
 
 /** The maximum number of dead letters that a bulk operation replays, discards or restores in one call to a service. */

@@ -4,10 +4,14 @@
  * left unchanged, and is reported as done.
  */
 import type { Filter } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import {
+  getErrorCode,
+  isTransient,
+  messageOfError,
+} from "../base/util/errors/failure.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { getErrorCode, isTransient, messageOfError } from "../util/errors/failure.ts";
 import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import {

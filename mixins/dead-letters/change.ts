@@ -3,10 +3,10 @@
  * state, the audit entry and, for a replay, the outbox row.
  */
 
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { checkVersion } from "../base/util/errors/check-version.ts";
+import { newId } from "../base/util/values/ids.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { checkVersion } from "../util/errors/check-version.ts";
-import { newId } from "../util/values/ids.ts";
 import type { Archive } from "./archive-batch.ts";
 import {
   type AuditEntry,

@@ -8,10 +8,10 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClientSession, Db, Filter } from "mongodb";
-import type { Registry } from "../contracts/registry.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { bookkeeping } from "../util/errors/failure.ts";
-import { newId } from "../util/values/ids.ts";
+import type { Registry } from "../base/contracts/registry.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { bookkeeping } from "../base/util/errors/failure.ts";
+import { newId } from "../base/util/values/ids.ts";
 import { compareBody } from "./compare-body.ts";
 import {
   type AuditEntry,

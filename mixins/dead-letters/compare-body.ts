@@ -4,10 +4,10 @@
  */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
-import { parseTimestamp } from "../amqp/body-text.ts";
-import { blankBody } from "../contracts/personal.ts";
-import type { Registry } from "../contracts/registry.ts";
-import { canonicalJson } from "../util/values/canonical.ts";
+import { parseTimestamp } from "../base/amqp/body-text.ts";
+import { blankBody } from "../base/contracts/personal.ts";
+import type { Registry } from "../base/contracts/registry.ts";
+import { canonicalJson } from "../base/util/values/canonical.ts";
 import { loadContent } from "./body.ts";
 import type { DeadLetter } from "./dead-letter.ts";
 import { parseEnvelopeFields } from "./incoming.ts";

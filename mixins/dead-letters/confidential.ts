@@ -1,7 +1,7 @@
 /** Keeps the personal fields of a confidential event from operators, who may still repair its other fields. */
 import { isDeepStrictEqual } from "node:util";
-import { blankConfidential } from "../contracts/personal.ts";
-import type { Registry } from "../contracts/registry.ts";
+import { blankConfidential } from "../base/contracts/personal.ts";
+import type { Registry } from "../base/contracts/registry.ts";
 import { parseEnvelopeFields } from "./incoming.ts";
 
 const isObject = (value: unknown): value is Record<string, unknown> =>

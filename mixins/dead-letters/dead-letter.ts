@@ -1,5 +1,5 @@
 /** The documents of the dead-letter archive. Each service stores its dead letters in its own database. */
-import type { RefusalCode } from "../amqp/envelope.ts";
+import type { RefusalCode } from "../base/amqp/envelope.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
 
 export const DEAD_LETTERS = "dead_letters";

@@ -1,6 +1,6 @@
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { AppError } from "../base/util/errors/errors.ts";
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { AppError } from "../util/errors/errors.ts";
 import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import { loadContent } from "./body.ts";

@@ -1,8 +1,8 @@
 /** Decides which changes an operator may make to the body of a dead letter. */
-import { decode, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
-import type { Version } from "../contracts/contract.ts";
-import type { Registry } from "../contracts/registry.ts";
-import { canonicalIds, isId } from "../util/values/ids.ts";
+import { decode, MAX_PAYLOAD_BYTES } from "../base/amqp/envelope.ts";
+import type { Version } from "../base/contracts/contract.ts";
+import type { Registry } from "../base/contracts/registry.ts";
+import { canonicalIds, isId } from "../base/util/values/ids.ts";
 import { keepConfidential } from "./confidential.ts";
 import { EditRefusedError } from "./errors.ts";
 import { type PartialEnvelope, parseEnvelopeFields } from "./incoming.ts";

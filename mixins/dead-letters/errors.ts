@@ -1,5 +1,5 @@
 /** The errors of the actions on dead letters. */
-import { at, conflict, invalid, notFound } from "../util/errors/errors.ts";
+import { at, conflict, invalid, notFound } from "../base/util/errors/errors.ts";
 import type { DeadLetterStatus } from "./dead-letter.ts";
 
 export const DeadLetterNotFoundError = notFound(

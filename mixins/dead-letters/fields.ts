@@ -1,7 +1,7 @@
 /** Parts of schemas that several actions on dead letters share. */
 import Type from "typebox";
-import { oneOf, reference } from "../contracts/schema/fields.ts";
-import { pageOf } from "../contracts/schema/paging.ts";
+import { oneOf, reference } from "../base/contracts/schema/fields.ts";
+import { pageOf } from "../base/contracts/schema/paging.ts";
 
 export const page = pageOf;
 

@@ -4,12 +4,12 @@
  */
 import { createHash } from "node:crypto";
 import type { ConsumeMessage } from "amqplib";
-import { decodeBodyText } from "../amqp/body-text.ts";
-import { decode } from "../amqp/envelope.ts";
-import { DELIVERY_LIMIT, HEADER, mainQueueName } from "../amqp/names.ts";
-import type { Registry } from "../contracts/registry.ts";
-import { getField } from "../util/values/get-field.ts";
-import { canonicalIds, isId } from "../util/values/ids.ts";
+import { decodeBodyText } from "../base/amqp/body-text.ts";
+import { decode } from "../base/amqp/envelope.ts";
+import { DELIVERY_LIMIT, HEADER, mainQueueName } from "../base/amqp/names.ts";
+import type { Registry } from "../base/contracts/registry.ts";
+import { getField } from "../base/util/values/get-field.ts";
+import { canonicalIds, isId } from "../base/util/values/ids.ts";
 import { buildDeadLetterId, parseConsumer } from "./dead-letter.ts";
 import { type SafeHeaders, toSafeJson } from "./json-safe.ts";
 import { readTenant, type Tenant } from "./tenant.ts";

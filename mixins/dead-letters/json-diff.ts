@@ -2,8 +2,8 @@
  * Lists the differences between two JSON values. Each changed field is named by a JSON pointer (RFC 6901), such as
  * `/address/city`.
  */
-import type { EventDef } from "../contracts/contract.ts";
-import { isPersonalPath } from "../contracts/personal.ts";
+import type { EventDef } from "../base/contracts/contract.ts";
+import { isPersonalPath } from "../base/contracts/personal.ts";
 
 export interface FieldChange {
   /** The JSON pointer of the field. An empty string means the whole document. */

@@ -1,6 +1,6 @@
 /** The state machine of dead letters, and the conditions for a replay. */
-import { DAY_MS } from "../util/time/clock.ts";
-import { typedKeys } from "../util/values/records.ts";
+import { DAY_MS } from "../base/util/time/clock.ts";
+import { typedKeys } from "../base/util/values/records.ts";
 import type { DeadLetter, DeadLetterStatus } from "./dead-letter.ts";
 import {
   DeadLetterStateError,

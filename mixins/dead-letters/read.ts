@@ -8,9 +8,9 @@ import {
   decodeCursor,
   encodeCursor,
   type Page,
-} from "../contracts/schema/paging.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { InvalidInputError } from "../util/errors/errors.ts";
+} from "../base/contracts/schema/paging.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { InvalidInputError } from "../base/util/errors/errors.ts";
 import type { DeadLetterParams, DeadLetterResult } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import { loadContent } from "./body.ts";

@@ -1,13 +1,13 @@
 /**
  * Replays a dead letter through the outbox. The event goes only to the queue of the consumer that failed to handle it.
  */
-import { decodeBodyText, parseTimestamp } from "../amqp/body-text.ts";
-import { readEventMeta } from "../amqp/message.ts";
-import { HEADER } from "../amqp/names.ts";
-import type { Version } from "../contracts/contract.ts";
+import { decodeBodyText, parseTimestamp } from "../base/amqp/body-text.ts";
+import { readEventMeta } from "../base/amqp/message.ts";
+import { HEADER } from "../base/amqp/names.ts";
+import type { Version } from "../base/contracts/contract.ts";
+import { newId } from "../base/util/values/ids.ts";
 import { type OutboxRow, SET_BY_SERVER } from "../outbox/row.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { newId } from "../util/values/ids.ts";
 import type { Archive } from "./archive-batch.ts";
 import { loadContent, toStoredBody } from "./body.ts";
 import type { Change } from "./change.ts";

@@ -4,8 +4,8 @@
  * entry expires.
  */
 import type { Filter } from "mongodb";
+import { libraryCollection, toPrefixedName } from "../base/mongo/library-collection.ts";
 import { INBOX, inboxKey } from "../idempotency/inbox.ts";
-import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
 import type { Archive } from "./archive-batch.ts";
 import { type DeadLetterChange, writeChanges } from "./change.ts";
 import { DEAD_LETTERS, type DeadLetter } from "./dead-letter.ts";

@@ -2,9 +2,9 @@
  * Reads the tenant that a dead letter belongs to. The option `tenantField` names the payload's field with the tenant's
  * id, and the dead letter stores that id under the same name.
  */
-import type { Registry } from "../contracts/registry.ts";
-import { getField } from "../util/values/get-field.ts";
-import { formatId } from "../util/values/ids.ts";
+import type { Registry } from "../base/contracts/registry.ts";
+import { getField } from "../base/util/values/get-field.ts";
+import { formatId } from "../base/util/values/ids.ts";
 
 /**
  * An object to spread into a dead letter, such as `{ shopId: "17" }`. It is empty if the option `tenantField` is not

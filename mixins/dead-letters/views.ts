@@ -3,7 +3,7 @@
  * because bodies contain personal data.
  */
 
-import type { Registry } from "../contracts/registry.ts";
+import type { Registry } from "../base/contracts/registry.ts";
 import type { DeadLetterResult } from "./action-schemas.ts";
 import { hideConfidential } from "./confidential.ts";
 import type { AuditEntry, DeadLetter, FailedAttempt } from "./dead-letter.ts";

@@ -3,4 +3,4 @@
  * moleculer-db-adapter-mongo.
  */
 
-export { OutboxAdapter } from "../db/adapter.ts";
+export { OutboxAdapter } from "../extras/db/adapter.ts";

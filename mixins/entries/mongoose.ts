@@ -3,5 +3,5 @@
  * own instance.
  */
 
-export { MongooseOutboxAdapter } from "../db/mongoose/adapter.ts";
-export { mongooseTransactions } from "../db/mongoose/middleware.ts";
+export { MongooseOutboxAdapter } from "../extras/db/mongoose/adapter.ts";
+export { mongooseTransactions } from "../extras/db/mongoose/middleware.ts";

@@ -3,5 +3,13 @@
  * alone.
  */
 
-export { type Isolated, type IsolateOptions, isolate } from "../testing/isolate.ts";
-export { NotSettledError, type SettleOptions, settled } from "../testing/settled.ts";
+export {
+  type Isolated,
+  type IsolateOptions,
+  isolate,
+} from "../extras/testing/isolate.ts";
+export {
+  NotSettledError,
+  type SettleOptions,
+  settled,
+} from "../extras/testing/settled.ts";

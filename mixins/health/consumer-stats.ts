@@ -3,13 +3,13 @@
  * letter, and the figures of each event type.
  */
 import type { Backbone } from "../backbone.ts";
+import { MAX_TIME_MS } from "../base/mongo/client.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import type { Rate } from "../base/util/process/traffic.ts";
+import { estimatePercentile } from "../base/util/values/durations.ts";
+import { groupBy } from "../base/util/values/records.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { readDatabases } from "../installation/databases.ts";
-import { MAX_TIME_MS } from "../mongo/client.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import type { Rate } from "../util/process/traffic.ts";
-import { estimatePercentile } from "../util/values/durations.ts";
-import { groupBy } from "../util/values/records.ts";
 import { readFlow, sumRates } from "./flow.ts";
 
 export type ConsumerStats = Awaited<ReturnType<typeof readConsumerStats>>;

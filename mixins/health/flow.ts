@@ -3,21 +3,21 @@
  * and the rates of the last minute.
  */
 
-import { isWildcard } from "../amqp/names.ts";
-import { queueDepths } from "../amqp/queue-depths.ts";
-import type { Subscriber } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";
+import { isWildcard } from "../base/amqp/names.ts";
+import { queueDepths } from "../base/amqp/queue-depths.ts";
+import type { Subscriber } from "../base/amqp/topology.ts";
+import { MAX_TIME_MS } from "../base/mongo/client.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { withTimedReads } from "../base/mongo/timed-reads.ts";
+import type { Rate, TrafficMetric } from "../base/util/process/traffic.ts";
+import { later } from "../base/util/time/clock.ts";
 import { matchesAny } from "../consumer/handler.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { readDatabases } from "../installation/databases.ts";
 import type { NodeReport } from "../installation/reports.ts";
-import { MAX_TIME_MS } from "../mongo/client.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { withTimedReads } from "../mongo/timed-reads.ts";
 import { UNROUTABLE_ROWS, WAITING_ROWS } from "../outbox/row.ts";
 import { countPendingRows, findOldestPendingTime } from "../outbox/waiting-rows.ts";
-import type { Rate, TrafficMetric } from "../util/process/traffic.ts";
-import { later } from "../util/time/clock.ts";
 
 export type Flow = Awaited<ReturnType<typeof readFlow>>;
 

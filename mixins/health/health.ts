@@ -4,11 +4,11 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
 import type { Backbone } from "../backbone.ts";
-import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "../base/contracts/schema/checked-action.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { SetupError } from "../base/util/errors/setup-error.ts";
 import { describePause, type PauseDoc } from "../installation/pauses.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
 import { LEASE_ID } from "../relay/lease-rules.ts";
-import { SetupError } from "../util/errors/setup-error.ts";
 import { CURRENT_PROBLEMS, type LeaseWithProblems } from "./monitor.ts";
 import { type Dependencies, type DependencyState, listProblems } from "./outages.ts";
 import { classify, type Problem, toProblemKey } from "./problem.ts";

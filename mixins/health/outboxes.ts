@@ -1,8 +1,8 @@
 /** Finds events that wait in their outbox because no queue is bound for their type. */
 import type { Db } from "mongodb";
-import { MAX_TIME_MS } from "../mongo/client.ts";
-import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { MAX_TIME_MS } from "../base/mongo/client.ts";
+import { withDeadline } from "../base/mongo/deadline.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { OUTBOX, type OutboxRow, UNROUTABLE_ROWS } from "../outbox/row.ts";
 import type { Symptom } from "./symptom-tracker.ts";
 

@@ -2,7 +2,7 @@
  * Checks that each queue has enough replicas (members) in a RabbitMQ cluster. A quorum queue gets its members when it
  * is declared, and they don't change when brokers join or leave. So a queue can have too few even in a large cluster.
  */
-import type { ManagementApi } from "../amqp/management.ts";
+import type { ManagementApi } from "../base/amqp/management.ts";
 import type { Symptom } from "./symptom-tracker.ts";
 
 /** The smallest number of members with which a quorum queue survives the loss of one broker. */

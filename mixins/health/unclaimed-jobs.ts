@@ -1,13 +1,13 @@
 /** Finds jobs and schedules that are due, but that no running node will start. */
 
 import type { Db, Filter } from "mongodb";
+import { MAX_TIME_MS } from "../base/mongo/client.ts";
+import { withDeadline } from "../base/mongo/deadline.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import type { RunnerReport } from "../base/util/process/activity.ts";
 import { LEASE_MS } from "../jobs/job.ts";
 import type { StoredSchedule } from "../jobs/stored-schedules.ts";
-import { MAX_TIME_MS } from "../mongo/client.ts";
-import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
-import type { RunnerReport } from "../util/process/activity.ts";
 import type { Finding, Symptom } from "./symptom-tracker.ts";
 
 const projection = { kind: 1, lane: 1, leasedUntil: 1 };

@@ -3,8 +3,8 @@
  * "answer".
  */
 import type { Collection, Db } from "mongodb";
-import { batchPerTick } from "../mongo/batching/batch-per-tick.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { batchPerTick } from "../base/mongo/batching/batch-per-tick.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 
 export const IDEMPOTENCY = "idempotency";
 

@@ -3,10 +3,10 @@
  * idempotency keys are kept, so that the calls don't run again.
  */
 import type { Db } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { escapeRegExp } from "../base/util/values/escape-regexp.ts";
 import { ERASED, type ErasedDoc } from "../outbox/erased-people.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { escapeRegExp } from "../util/values/escape-regexp.ts";
 import { ERASED_RESPONSE, IDEMPOTENCY, type ResponseDoc } from "./answer.ts";
 
 const PENDING_ERASURE = { answersWait: true } as const;

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { inspect } from "node:util";
 import type { Context } from "moleculer";
-import { canonicalJson } from "../util/values/canonical.ts";
+import { canonicalJson } from "../base/util/values/canonical.ts";
 
 /** The fields of the library, of Moleculer and its gateway, and of tracing, which differ between repeated calls. */
 const FOREIGN_FIELD =

@@ -9,14 +9,14 @@
 import { createHash } from "node:crypto";
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
-import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
+import { libraryCollection, toPrefixedName } from "../base/mongo/library-collection.ts";
+import { affectsAllOperations, isDuplicateKey } from "../base/util/errors/failure.ts";
+import { canonicalJson } from "../base/util/values/canonical.ts";
 import { noteChange } from "../outbox/call-deadline.ts";
 import type { KeyedMeta } from "../outbox/join-or-begin.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
 import type { Store } from "../outbox/store.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { affectsAllOperations, isDuplicateKey } from "../util/errors/failure.ts";
-import { canonicalJson } from "../util/values/canonical.ts";
 import {
   ERASED_RESPONSE,
   IDEMPOTENCY,

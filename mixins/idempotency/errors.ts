@@ -1,4 +1,4 @@
-import { conflict, invalid } from "../util/errors/errors.ts";
+import { conflict, invalid } from "../base/util/errors/errors.ts";
 
 /** Thrown if the idempotency key has already been used with different parameters. */
 export const KeyReusedError = invalid(

@@ -4,9 +4,9 @@
  * deliveries, the second gets a write conflict, and is retried until the first has ended.
  */
 import type { Db, Filter } from "mongodb";
-import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
-import type { CallbackRun } from "../mongo/run.ts";
-import { isDuplicateKey } from "../util/errors/failure.ts";
+import { libraryCollection, toPrefixedName } from "../base/mongo/library-collection.ts";
+import type { CallbackRun } from "../base/mongo/run.ts";
+import { isDuplicateKey } from "../base/util/errors/failure.ts";
 
 export const INBOX = "inbox";
 

@@ -4,8 +4,8 @@
  * does no harm: a repeated call waits 5 seconds for the first call, and then gets the same response.
  */
 import type { Db } from "mongodb";
-import { withTransaction } from "../mongo/with-transaction.ts";
-import { Pause } from "../util/time/pause.ts";
+import { withTransaction } from "../base/mongo/with-transaction.ts";
+import { Pause } from "../base/util/time/pause.ts";
 import { responseCollection } from "./answer.ts";
 
 const LINGER_MS = 100;

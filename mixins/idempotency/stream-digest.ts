@@ -8,7 +8,7 @@ import { finished } from "node:stream/promises";
 import { inspect } from "node:util";
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
-import { getField } from "../util/values/get-field.ts";
+import { getField } from "../base/util/values/get-field.ts";
 import { readResponse, responseCollection } from "./answer.ts";
 import { KeyReusedError } from "./errors.ts";
 

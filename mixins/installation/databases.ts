@@ -3,11 +3,11 @@
  * relay may run on a node whose configuration would give that service a different database.
  */
 import type { Db, MongoClient } from "mongodb";
-import type { Subscriber } from "../amqp/topology.ts";
-import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
+import type { Subscriber } from "../base/amqp/topology.ts";
+import { libraryCollection, toPrefixedName } from "../base/mongo/library-collection.ts";
+import { isUnauthorized } from "../base/util/errors/failure.ts";
+import { SetupError } from "../base/util/errors/setup-error.ts";
 import { OUTBOX } from "../outbox/row.ts";
-import { isUnauthorized } from "../util/errors/failure.ts";
-import { SetupError } from "../util/errors/setup-error.ts";
 
 export const SERVICES = "services";
 

@@ -3,8 +3,8 @@
  * all contracts, and the services that other nodes have registered in MongoDB.
  */
 import type { ChannelModel } from "amqplib";
-import type { ConnectionLogger, EventConnection } from "../amqp/connection.ts";
-import { claimQueues } from "../amqp/owner-marks.ts";
+import type { ConnectionLogger, EventConnection } from "../base/amqp/connection.ts";
+import { claimQueues } from "../base/amqp/owner-marks.ts";
 import {
   assertTopology,
   buildTopology,
@@ -13,9 +13,9 @@ import {
   type Subscriber,
   type Topology,
   TopologyMismatchError,
-} from "../amqp/topology.ts";
+} from "../base/amqp/topology.ts";
+import { SetupError } from "../base/util/errors/setup-error.ts";
 import type { Settings } from "../options.ts";
-import { SetupError } from "../util/errors/setup-error.ts";
 import type { ReleaseRegistry } from "./record.ts";
 
 const OWNER_PERMISSION_WARNING =

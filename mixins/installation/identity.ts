@@ -5,8 +5,8 @@
  */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
-import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
-import { readClusterMembers } from "../mongo/sharding.ts";
+import { libraryCollection, toPrefixedName } from "../base/mongo/library-collection.ts";
+import { readClusterMembers } from "../base/mongo/sharding.ts";
 
 const IDENTITY_COLLECTION = "installation_identity";
 

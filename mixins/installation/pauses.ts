@@ -4,12 +4,12 @@
  */
 
 import type { Db } from "mongodb";
-import { MAX_TIME_MS } from "../mongo/client.ts";
-import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { withTransaction } from "../mongo/with-transaction.ts";
-import { SetupError } from "../util/errors/setup-error.ts";
-import type { Activity } from "../util/process/activity.ts";
+import { MAX_TIME_MS } from "../base/mongo/client.ts";
+import { withDeadline } from "../base/mongo/deadline.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { withTransaction } from "../base/mongo/with-transaction.ts";
+import { SetupError } from "../base/util/errors/setup-error.ts";
+import type { Activity } from "../base/util/process/activity.ts";
 
 export const PAUSES = "backbone.pauses";
 

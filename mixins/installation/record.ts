@@ -6,14 +6,14 @@
 import { createHash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Collection, Db } from "mongodb";
-import type { Subscriber } from "../amqp/topology.ts";
-import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import type { Subscriber } from "../base/amqp/topology.ts";
+import { withDeadline } from "../base/mongo/deadline.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { InvalidInputError } from "../base/util/errors/errors.ts";
+import { SetupError } from "../base/util/errors/setup-error.ts";
+import { type Clock, DAY_MS } from "../base/util/time/clock.ts";
+import { canonicalJson } from "../base/util/values/canonical.ts";
 import type { Settings } from "../options.ts";
-import { InvalidInputError } from "../util/errors/errors.ts";
-import { SetupError } from "../util/errors/setup-error.ts";
-import { type Clock, DAY_MS } from "../util/time/clock.ts";
-import { canonicalJson } from "../util/values/canonical.ts";
 import {
   mayOverrideWildcard,
   mergeReleases,

@@ -3,9 +3,9 @@
  * to and handles.
  */
 
-import { isWildcard } from "../amqp/names.ts";
-import type { Subscriber } from "../amqp/topology.ts";
-import { groupBy } from "../util/values/records.ts";
+import { isWildcard } from "../base/amqp/names.ts";
+import type { Subscriber } from "../base/amqp/topology.ts";
+import { groupBy } from "../base/util/values/records.ts";
 
 export const RELEASES = "service_releases";
 

@@ -4,13 +4,17 @@
  */
 
 import type { Collection, Db, MongoClient, ServerHeartbeatSucceededEvent } from "mongodb";
-import { MAX_TIME_MS } from "../mongo/client.ts";
-import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import type { Activity, RunnerReport, WorkerReport } from "../util/process/activity.ts";
-import type { Rate } from "../util/process/traffic.ts";
-import { DAY_MS } from "../util/time/clock.ts";
-import { withTimeout } from "../util/time/in-time.ts";
+import { MAX_TIME_MS } from "../base/mongo/client.ts";
+import { withDeadline } from "../base/mongo/deadline.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import type {
+  Activity,
+  RunnerReport,
+  WorkerReport,
+} from "../base/util/process/activity.ts";
+import type { Rate } from "../base/util/process/traffic.ts";
+import { DAY_MS } from "../base/util/time/clock.ts";
+import { withTimeout } from "../base/util/time/in-time.ts";
 
 export const REPORTS = "backbone.node_reports";
 

@@ -3,11 +3,11 @@
  * their contract.
  */
 import type { Db } from "mongodb";
-import type { EventConnection } from "../amqp/connection.ts";
-import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
-import { buildQueueSpecs } from "../amqp/topology.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import type { Doc } from "../mongo/session-collection.ts";
+import type { EventConnection } from "../base/amqp/connection.ts";
+import { withTemporaryChannel } from "../base/amqp/temporary-channel.ts";
+import { buildQueueSpecs } from "../base/amqp/topology.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import type { Doc } from "../base/mongo/session-collection.ts";
 import type { Settings } from "../options.ts";
 import { SERVICES } from "./databases.ts";
 import { readReleases, retireService } from "./record.ts";

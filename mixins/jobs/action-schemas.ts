@@ -1,6 +1,13 @@
 /** The schemas of the actions on jobs, used by the services that offer these actions and by their callers. */
 import Type, { type Static } from "typebox";
-import { closed, Id, nullable, oneOf, Time, text } from "../contracts/schema/fields.ts";
+import {
+  closed,
+  Id,
+  nullable,
+  oneOf,
+  Time,
+  text,
+} from "../base/contracts/schema/fields.ts";
 
 const Status = oneOf("open", "retried", "discarded");
 const Kind = Type.String({ minLength: 1, maxLength: 200 });

@@ -1,4 +1,4 @@
-import { conflict } from "../util/errors/errors.ts";
+import { conflict } from "../base/util/errors/errors.ts";
 
 /**
  * Thrown if an operator retries or discards a failed job that was already retried or discarded. It is also thrown for a

@@ -4,16 +4,16 @@
  * operator's decision is kept.
  */
 import type { Db, UpdateFilter } from "mongodb";
-import type { EventMeta } from "../amqp/envelope.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import type { EventMeta } from "../base/amqp/envelope.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { NotFoundError } from "../base/util/errors/errors.ts";
+import { type ErrorReport, toErrorReport } from "../base/util/errors/report.ts";
+import { isPlainObject } from "../base/util/values/checkpoint.ts";
+import { formatId, newId, UUID } from "../base/util/values/ids.ts";
 import { findErasedIds } from "../outbox/erased-people.ts";
 import { toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc, locateJob } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { NotFoundError } from "../util/errors/errors.ts";
-import { type ErrorReport, toErrorReport } from "../util/errors/report.ts";
-import { isPlainObject } from "../util/values/checkpoint.ts";
-import { formatId, newId, UUID } from "../util/values/ids.ts";
 import type { FailedJob, ListJobs } from "./action-schemas.ts";
 import { FailedJobStateError } from "./errors.ts";
 import { requestRun } from "./schedule.ts";

@@ -10,16 +10,16 @@
 import { randomUUID } from "node:crypto";
 import { isDate } from "node:util/types";
 import type { Collection, Db, Document, Filter } from "mongodb";
-import type { Untyped } from "../contracts/contract.ts";
-import type { Tools } from "../contracts/tools.ts";
-import { dropIndexes } from "../mongo/drop-indexes.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { rejectNameCollisions, withoutField } from "../mongo/name-collisions.ts";
+import type { Untyped } from "../base/contracts/contract.ts";
+import type { Tools } from "../base/contracts/tools.ts";
+import { dropIndexes } from "../base/mongo/drop-indexes.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { rejectNameCollisions, withoutField } from "../base/mongo/name-collisions.ts";
+import { backOff } from "../base/util/time/back-off.ts";
+import { DAY_MS } from "../base/util/time/clock.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { BackgroundStore } from "../outbox/store.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { backOff } from "../util/time/back-off.ts";
-import { DAY_MS } from "../util/time/clock.ts";
 
 export interface JobTools<O extends string> extends Tools<O> {
   readonly store: BackgroundStore<O>;

@@ -3,11 +3,11 @@
  * the jobs that this node schedules, and finds all other jobs by polling.
  */
 
-import type { Logger } from "../contracts/tools.ts";
+import type { Logger } from "../base/contracts/tools.ts";
+import { getErrorCode } from "../base/util/errors/failure.ts";
+import { runDetached } from "../base/util/process/async-context.ts";
+import { Pause } from "../base/util/time/pause.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
-import { getErrorCode } from "../util/errors/failure.ts";
-import { runDetached } from "../util/process/async-context.ts";
-import { Pause } from "../util/time/pause.ts";
 import { LaneScheduler, type Weights } from "./lanes.ts";
 import type { RateLimiter } from "./rate-gate.ts";
 

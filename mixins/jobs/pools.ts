@@ -3,8 +3,8 @@
  * `perSecond`, and a default pool for all other job types.
  */
 import type { Db } from "mongodb";
+import { rejectUnknownOptions } from "../base/util/errors/unknown-options.ts";
 import { DEFAULT_LANE } from "../outbox/job-row.ts";
-import { rejectUnknownOptions } from "../util/errors/unknown-options.ts";
 import type { AnyJobKind } from "./job.ts";
 import { checkPerSecond } from "./kinds.ts";
 import { JobPool, type PoolOperations, type PoolOptions } from "./pool.ts";

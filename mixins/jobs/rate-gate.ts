@@ -4,8 +4,8 @@
  * MongoDB's clock.
  */
 import type { Collection, Db } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { isDuplicateKey } from "../util/errors/failure.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { isDuplicateKey } from "../base/util/errors/failure.ts";
 
 export const RATE_LIMITS = "backbone.rate_limits";
 

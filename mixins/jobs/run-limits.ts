@@ -1,10 +1,10 @@
 /** Runs a job's function under a time limit, and renews the job's lease (a lock that expires) while it runs. */
 
 import type { Collection } from "mongodb";
+import { JobTimeoutError } from "../base/util/errors/errors.ts";
+import { abortable } from "../base/util/time/abortable.ts";
+import { withTimeout } from "../base/util/time/in-time.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
-import { JobTimeoutError } from "../util/errors/errors.ts";
-import { abortable } from "../util/time/abortable.ts";
-import { withTimeout } from "../util/time/in-time.ts";
 import { LEASE_MS, releaseJob } from "./job.ts";
 
 const DEFAULT_TIMEOUT_MS = 3_600_000;

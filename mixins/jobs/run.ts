@@ -2,27 +2,27 @@
 
 import type { Collection } from "mongodb";
 import type { Backbone } from "../backbone.ts";
-import type { Tools } from "../contracts/tools.ts";
-import { deepCopy } from "../mongo/deep-copy.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import type { SharedItem } from "../outbox/batching/group-commit.ts";
-import { JOBS, type JobDoc } from "../outbox/job-row.ts";
-import type { Tx } from "../outbox/tx.ts";
-import { continueRequest } from "../telemetry/propagation.ts";
-import { activeSpan } from "../telemetry/span.ts";
-import { JobTimeoutError } from "../util/errors/errors.ts";
-import { getErrorCode, isTransient } from "../util/errors/failure.ts";
-import { rethrowFromApplication } from "../util/errors/origin.ts";
+import type { Tools } from "../base/contracts/tools.ts";
+import { deepCopy } from "../base/mongo/deep-copy.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { continueRequest } from "../base/telemetry/propagation.ts";
+import { activeSpan } from "../base/telemetry/span.ts";
+import { JobTimeoutError } from "../base/util/errors/errors.ts";
+import { getErrorCode, isTransient } from "../base/util/errors/failure.ts";
+import { rethrowFromApplication } from "../base/util/errors/origin.ts";
 import {
   describeError,
   logStack,
   RecordedError,
   toErrorReport,
-} from "../util/errors/report.ts";
-import { later } from "../util/time/clock.ts";
-import { withTimeout } from "../util/time/in-time.ts";
-import { Checkpoint } from "../util/values/checkpoint.ts";
-import { groupBy } from "../util/values/records.ts";
+} from "../base/util/errors/report.ts";
+import { later } from "../base/util/time/clock.ts";
+import { withTimeout } from "../base/util/time/in-time.ts";
+import { Checkpoint } from "../base/util/values/checkpoint.ts";
+import { groupBy } from "../base/util/values/records.ts";
+import type { SharedItem } from "../outbox/batching/group-commit.ts";
+import { JOBS, type JobDoc } from "../outbox/job-row.ts";
+import type { Tx } from "../outbox/tx.ts";
 import { closeEarlierRuns, keepFailedJob } from "./failed-jobs.ts";
 import {
   type AnyJobKind,

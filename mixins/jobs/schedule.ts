@@ -6,15 +6,15 @@
 
 import { Cron } from "croner";
 import type { Backbone } from "../backbone.ts";
-import type { Logger } from "../contracts/tools.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import type { Logger } from "../base/contracts/tools.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { isTransient, messageOfError } from "../base/util/errors/failure.ts";
+import { SetupError } from "../base/util/errors/setup-error.ts";
+import { runDetached } from "../base/util/process/async-context.ts";
+import { LogThrottle } from "../base/util/process/repeats.ts";
 import { toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc, type NewJob } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { isTransient, messageOfError } from "../util/errors/failure.ts";
-import { SetupError } from "../util/errors/setup-error.ts";
-import { runDetached } from "../util/process/async-context.ts";
-import { LogThrottle } from "../util/process/repeats.ts";
 import { type Repeat, TOLERATED_LAPSES } from "./job.ts";
 import { POLL_MS } from "./pool.ts";
 import {

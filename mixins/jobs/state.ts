@@ -1,7 +1,7 @@
 /** Counts a service's jobs by type and state, for operators. */
 
 import type { Db } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { readKindsOfOtherServices, toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { FAILED_JOBS } from "./failed-jobs.ts";

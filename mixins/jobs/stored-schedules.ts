@@ -4,11 +4,11 @@
  */
 import { Cron } from "croner";
 import type { Db, Filter } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import type { RunnerReport } from "../base/util/process/activity.ts";
+import { later, MINUTE_MS } from "../base/util/time/clock.ts";
 import { listKinds, toStoredKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
-import type { RunnerReport } from "../util/process/activity.ts";
-import { later, MINUTE_MS } from "../util/time/clock.ts";
 
 export const SCHEDULES = "backbone.schedules";
 

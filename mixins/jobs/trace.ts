@@ -1,5 +1,5 @@
+import type { Span, Tracer } from "../base/telemetry/span.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
-import type { Span, Tracer } from "../telemetry/span.ts";
 
 /**
  * Starts the tracing span of a job's run. A job continues the trace that scheduled it. A timer may run days later, so

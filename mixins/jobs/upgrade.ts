@@ -3,9 +3,9 @@
  * have its own documents in a collection of that name.
  */
 import type { Db } from "mongodb";
-import { TRANSACTION_OPTIONS } from "../mongo/client.ts";
-import { dropIndexes } from "../mongo/drop-indexes.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { TRANSACTION_OPTIONS } from "../base/mongo/client.ts";
+import { dropIndexes } from "../base/mongo/drop-indexes.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { FAILED_JOBS, type FailedJobDoc } from "./failed-jobs.ts";
 
 const NAMESPACE_NOT_FOUND = 26;

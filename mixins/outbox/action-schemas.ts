@@ -3,7 +3,14 @@
  * callers use them.
  */
 import Type, { type Static } from "typebox";
-import { closed, Id, nullable, oneOf, Time, text } from "../contracts/schema/fields.ts";
+import {
+  closed,
+  Id,
+  nullable,
+  oneOf,
+  Time,
+  text,
+} from "../base/contracts/schema/fields.ts";
 
 /** `republishOutbox` stops counting the matching events at this number. */
 export const MAX_COUNT = 1_000_000;

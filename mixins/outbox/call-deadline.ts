@@ -4,10 +4,10 @@
  * this off, so that started work is finished.
  */
 import { type Context, Errors } from "moleculer";
-import { getScope } from "../mongo/scope.ts";
-import { OverloadedError } from "../util/errors/errors.ts";
-import { isOverloaded } from "../util/errors/failure.ts";
-import { createHiddenField } from "../util/values/hidden-field.ts";
+import { getScope } from "../base/mongo/scope.ts";
+import { OverloadedError } from "../base/util/errors/errors.ts";
+import { isOverloaded } from "../base/util/errors/failure.ts";
+import { createHiddenField } from "../base/util/values/hidden-field.ts";
 
 /**
  * A transaction needs this share of its call's time limit to be left, but at most `MAX_RESERVE_MS`. That covers the

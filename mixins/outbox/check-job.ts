@@ -4,8 +4,8 @@
  */
 
 import { isDate } from "node:util/types";
-import { formatId, newId } from "../util/values/ids.ts";
-import { rejectLossyValues } from "../util/values/lossy-values.ts";
+import { formatId, newId } from "../base/util/values/ids.ts";
+import { rejectLossyValues } from "../base/util/values/lossy-values.ts";
 import type { JobKey, JobRequest, NewJob } from "./job-row.ts";
 
 /**

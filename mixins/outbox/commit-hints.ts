@@ -4,7 +4,7 @@
  * 10 s. A lost hint does no harm, because the stream still delivers every row.
  */
 import type { ServiceBroker } from "moleculer";
-import { batchPerTick } from "../mongo/batching/batch-per-tick.ts";
+import { batchPerTick } from "../base/mongo/batching/batch-per-tick.ts";
 
 export const HINT_EVENT = "relay.committed";
 /**

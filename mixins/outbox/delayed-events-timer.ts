@@ -2,12 +2,12 @@
  * Moves delayed events into the outbox when they are due. The move is a transaction, so only one node moves each event.
  */
 
-import type { Logger } from "../contracts/tools.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { isTransient, messageOfError } from "../util/errors/failure.ts";
-import type { Activity, Worker } from "../util/process/activity.ts";
-import { runDetached } from "../util/process/async-context.ts";
-import type { Clock } from "../util/time/clock.ts";
+import type { Logger } from "../base/contracts/tools.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { isTransient, messageOfError } from "../base/util/errors/failure.ts";
+import type { Activity, Worker } from "../base/util/process/activity.ts";
+import { runDetached } from "../base/util/process/async-context.ts";
+import type { Clock } from "../base/util/time/clock.ts";
 import {
   DELAYED_EVENTS,
   type DelayedRow,

@@ -3,7 +3,7 @@
  * list before they store personal data.
  */
 import type { ClientSession, Db, UpdateFilter } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 import type { Tx } from "./tx.ts";
 
 export const ERASED = "erased_people";

@@ -7,7 +7,7 @@ import {
   type Actions,
   checkedAction,
   requireOperator,
-} from "../contracts/schema/checked-action.ts";
+} from "../base/contracts/schema/checked-action.ts";
 import {
   DiscardFailedParams,
   ListFailedParams,

@@ -3,10 +3,10 @@
  * cause, or discard them with a reason. Each decision is stored in one transaction with its audit entry.
  */
 import type { Db, Filter, MongoClient } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { withTransaction } from "../mongo/with-transaction.ts";
-import { NotFoundError } from "../util/errors/errors.ts";
-import { newId } from "../util/values/ids.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { withTransaction } from "../base/mongo/with-transaction.ts";
+import { NotFoundError } from "../base/util/errors/errors.ts";
+import { newId } from "../base/util/values/ids.ts";
 import type { FailedRow, ListFailedRequest } from "./action-schemas.ts";
 import { OutboxRowStateError } from "./errors.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";

@@ -3,9 +3,9 @@
  * `ctx.stream`, `ctx.meta` and `ctx.locals`. No value is changed back, because other code of the call may rely on it.
  */
 import type { Context } from "moleculer";
-import { warnOnce } from "../util/process/warnings.ts";
-import { getField } from "../util/values/get-field.ts";
-import { createHiddenField } from "../util/values/hidden-field.ts";
+import { warnOnce } from "../base/util/process/warnings.ts";
+import { getField } from "../base/util/values/get-field.ts";
+import { createHiddenField } from "../base/util/values/hidden-field.ts";
 import { InputChangedError } from "./errors.ts";
 import { InputSnapshot, WHOLE } from "./input-snapshot.ts";
 

@@ -2,9 +2,9 @@
 import { EventEmitter } from "node:events";
 import { isDate, isMap, isSet } from "node:util/types";
 import { Context, Service, ServiceBroker } from "moleculer";
-import { hasGeneratedId } from "../mongo/generated-ids.ts";
-import { isPlainObject } from "../util/values/checkpoint.ts";
-import { getField } from "../util/values/get-field.ts";
+import { hasGeneratedId } from "../base/mongo/generated-ids.ts";
+import { isPlainObject } from "../base/util/values/checkpoint.ts";
+import { getField } from "../base/util/values/get-field.ts";
 
 /** The field under which a snapshot keeps everything that is not in a named field, such as the items of an array. */
 export const WHOLE = "";

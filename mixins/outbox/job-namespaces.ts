@@ -3,8 +3,8 @@
  * `mail`, stores its jobs under that name. Any other service with the same kind stores them as `{service}:mail`.
  */
 import type { Db } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { warnOnce } from "../util/process/warnings.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { warnOnce } from "../base/util/process/warnings.ts";
 
 export const JOB_KINDS = "job_kinds";
 

@@ -4,9 +4,9 @@
  */
 
 import type { Db, Document, Filter } from "mongodb";
-import type { EventMeta } from "../amqp/envelope.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import type { Doc, SessionCollection } from "../mongo/session-collection.ts";
+import type { EventMeta } from "../base/amqp/envelope.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import type { Doc, SessionCollection } from "../base/mongo/session-collection.ts";
 import { isAmbiguousId, toStoredKind, warnOfUnknownKind } from "./job-namespaces.ts";
 
 export const JOBS = "jobs";

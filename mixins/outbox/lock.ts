@@ -5,13 +5,13 @@
  */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
-import { toIdKey } from "../mongo/batching/batch.ts";
-import { LOCKS, type LockCall } from "../mongo/held-locks.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { rejectNameCollisions, withoutField } from "../mongo/name-collisions.ts";
-import type { CallbackRun } from "../mongo/run.ts";
-import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
-import { isWriteConflict } from "../util/errors/failure.ts";
+import { toIdKey } from "../base/mongo/batching/batch.ts";
+import { LOCKS, type LockCall } from "../base/mongo/held-locks.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { rejectNameCollisions, withoutField } from "../base/mongo/name-collisions.ts";
+import type { CallbackRun } from "../base/mongo/run.ts";
+import { type Doc, SessionCollection } from "../base/mongo/session-collection.ts";
+import { isWriteConflict } from "../base/util/errors/failure.ts";
 
 /** The databases whose lock collection has been set up. */
 const preparedDatabases = new WeakSet<Db>();

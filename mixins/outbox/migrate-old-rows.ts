@@ -4,7 +4,7 @@
  * to find them.
  */
 import type { Db } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";
 
 const OLD_INDEX = "publishedAt_1";

@@ -4,7 +4,7 @@
  * (measured with 8.0).
  */
 import type { Db, Timestamp } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 
 export const RECEIPTS = "outbox_receipts";
 

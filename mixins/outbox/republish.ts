@@ -4,9 +4,9 @@
  * Consumers use their inbox to ignore the events that they have already handled.
  */
 import type { Db } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { type AppError, InvalidInputError } from "../util/errors/errors.ts";
-import { DAY_MS } from "../util/time/clock.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { type AppError, InvalidInputError } from "../base/util/errors/errors.ts";
+import { DAY_MS } from "../base/util/time/clock.ts";
 import { MAX_COUNT, type Republished, type RepublishRequest } from "./action-schemas.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";

@@ -3,12 +3,12 @@
  * row normally never changes, because the relay records its publication in a separate document, a receipt.
  */
 import { type Filter, Timestamp } from "mongodb";
-import { type EventMeta, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
-import type { SendableRow } from "../amqp/message.ts";
-import type { Version } from "../contracts/contract.ts";
-import { findPersonIds } from "../contracts/personal.ts";
-import type { Registry } from "../contracts/registry.ts";
-import { newId } from "../util/values/ids.ts";
+import { type EventMeta, MAX_PAYLOAD_BYTES } from "../base/amqp/envelope.ts";
+import type { SendableRow } from "../base/amqp/message.ts";
+import type { Version } from "../base/contracts/contract.ts";
+import { findPersonIds } from "../base/contracts/personal.ts";
+import type { Registry } from "../base/contracts/registry.ts";
+import { newId } from "../base/util/values/ids.ts";
 import { ContractViolatedError, NotOwnerError, PayloadTooLargeError } from "./errors.ts";
 import { checkPublishOptions, type PublishOptions } from "./publish-options.ts";
 

@@ -4,7 +4,7 @@
  * price is that an older row which the relay has missed is not counted, but the relay's next sweep publishes it.
  */
 import type { Db, Filter } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
 import {
   getWaitStart,

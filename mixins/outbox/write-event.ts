@@ -4,11 +4,11 @@
  * publishes the row afterwards.
  */
 import type { Db } from "mongodb";
-import type { EventMeta } from "../amqp/envelope.ts";
-import type { Registry } from "../contracts/registry.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import type { CallbackRun } from "../mongo/run.ts";
-import { rejectLossyValues } from "../util/values/lossy-values.ts";
+import type { EventMeta } from "../base/amqp/envelope.ts";
+import type { Registry } from "../base/contracts/registry.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import type { CallbackRun } from "../base/mongo/run.ts";
+import { rejectLossyValues } from "../base/util/values/lossy-values.ts";
 import { DELAYED_EVENTS, delayedEventListeners, toDelayedRow } from "./delayed-events.ts";
 import { buildOutboxRow, type NewEvent, OUTBOX, type OutboxRow } from "./row.ts";
 

@@ -3,9 +3,9 @@
  * stalled relay. Rows that have failed, or that RabbitMQ has returned or refused, are left out.
  */
 import type { MongoClient } from "mongodb";
+import type { Clock } from "../base/util/time/clock.ts";
 import { REPUBLISHED_ROWS } from "../outbox/row.ts";
 import { findOldestPendingTime } from "../outbox/waiting-rows.ts";
-import type { Clock } from "../util/time/clock.ts";
 
 /**
  * How often every outbox is read, even if it seems idle. This finds waiting rows that the change stream has not

@@ -11,11 +11,11 @@ import type {
   ResumeToken,
   Timestamp,
 } from "mongodb";
-import type { Logger } from "../contracts/tools.ts";
-import { toPrefixedName } from "../mongo/library-collection.ts";
+import type { Logger } from "../base/contracts/tools.ts";
+import { toPrefixedName } from "../base/mongo/library-collection.ts";
+import { isUnauthorized, messageOfError } from "../base/util/errors/failure.ts";
+import { LogThrottle } from "../base/util/process/repeats.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
-import { isUnauthorized, messageOfError } from "../util/errors/failure.ts";
-import { LogThrottle } from "../util/process/repeats.ts";
 import { ReadAheadBuffer } from "./read-ahead-buffer.ts";
 import {
   isSamePosition,

@@ -9,13 +9,15 @@
  */
 
 import type { Db } from "mongodb";
-import { checkQueue } from "../amqp/check-queue.ts";
+import { checkQueue } from "../base/amqp/check-queue.ts";
 import {
   ignoreReplyCodes,
   REPLY_CODE,
   withTemporaryChannel,
-} from "../amqp/temporary-channel.ts";
-import type { Subscriber } from "../amqp/topology.ts";
+} from "../base/amqp/temporary-channel.ts";
+import type { Subscriber } from "../base/amqp/topology.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { DAY_MS } from "../base/util/time/clock.ts";
 import { matchesAny } from "../consumer/handler.ts";
 import {
   ATTEMPTS,
@@ -28,10 +30,8 @@ import {
   type InboxEntry,
   inboxKey,
 } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
 import { type ExpectedDelivery, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import type { OutboxRow } from "../outbox/row.ts";
-import { DAY_MS } from "../util/time/clock.ts";
 import { type LeaderTaskContext, resendToQueue } from "./resend-to-queue.ts";
 
 /**

@@ -5,8 +5,8 @@
  * rows.
  */
 import type { Backbone } from "../backbone.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { matchesAny } from "../consumer/handler.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
 import type { Hint } from "../outbox/commit-hints.ts";
 import { OUTBOX, type OutboxRow, STREAMED_ROWS } from "../outbox/row.ts";
 

@@ -3,11 +3,11 @@
  * currently publishes.
  */
 
-import { refuseSharded } from "../mongo/refuse-sharded.ts";
+import { refuseSharded } from "../base/mongo/refuse-sharded.ts";
+import { messageOfError } from "../base/util/errors/failure.ts";
+import { SetupError } from "../base/util/errors/setup-error.ts";
+import { DAY_MS, MINUTE_MS } from "../base/util/time/clock.ts";
 import { deleteExpiredRows } from "../outbox/retention.ts";
-import { messageOfError } from "../util/errors/failure.ts";
-import { SetupError } from "../util/errors/setup-error.ts";
-import { DAY_MS, MINUTE_MS } from "../util/time/clock.ts";
 import type { LeaderTaskContext } from "./resend-to-queue.ts";
 import { SkippedResender } from "./skipped-resender.ts";
 import { UNSHARDED_COLLECTIONS } from "./unsharded-collections.ts";

@@ -7,11 +7,11 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ResumeToken } from "mongodb";
 import type { Backbone } from "../backbone.ts";
-import type { Logger } from "../contracts/tools.ts";
-import { isSharded } from "../mongo/sharding.ts";
+import type { Logger } from "../base/contracts/tools.ts";
+import { isSharded } from "../base/mongo/sharding.ts";
+import { messageOfError } from "../base/util/errors/failure.ts";
+import { deferred } from "../base/util/values/deferred.ts";
 import type { OutboxRow } from "../outbox/row.ts";
-import { messageOfError } from "../util/errors/failure.ts";
-import { deferred } from "../util/values/deferred.ts";
 import { BacklogAge } from "./backlog-age.ts";
 import {
   ChangeStreamReader,

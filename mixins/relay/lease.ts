@@ -14,9 +14,9 @@ import type {
   UpdateFilter,
   UpdateResult,
 } from "mongodb";
-import { withDeadline } from "../mongo/deadline.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { isDuplicateKey } from "../util/errors/failure.ts";
+import { withDeadline } from "../base/mongo/deadline.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { isDuplicateKey } from "../base/util/errors/failure.ts";
 import {
   buildAcquireFilter,
   buildAcquireUpdate,

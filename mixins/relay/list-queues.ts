@@ -1,7 +1,8 @@
 /** Lists the RabbitMQ queues of all services, with the number of messages in each queue. */
-import { type QueueDepth, queueDepths } from "../amqp/queue-depths.ts";
-import { buildQueueSpecs } from "../amqp/topology.ts";
+
 import type { Backbone } from "../backbone.ts";
+import { type QueueDepth, queueDepths } from "../base/amqp/queue-depths.ts";
+import { buildQueueSpecs } from "../base/amqp/topology.ts";
 import { readDatabases } from "../installation/databases.ts";
 
 /**

@@ -2,11 +2,12 @@
  * Decides when the relay stops retrying an event for which no queue is bound. Events with `optional: true` are retried
  * until their type has had no queue for an hour, because a consumer may be about to start.
  */
-import type { Outcome } from "../amqp/publisher.ts";
-import type { Subscriber } from "../amqp/topology.ts";
+
 import type { Backbone } from "../backbone.ts";
+import type { Outcome } from "../base/amqp/publisher.ts";
+import type { Subscriber } from "../base/amqp/topology.ts";
+import type { Logger } from "../base/contracts/tools.ts";
 import { matchesAny } from "../consumer/handler.ts";
-import type { Logger } from "../contracts/tools.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 
 const DROP_AFTER_MS = 3_600_000;

@@ -1,8 +1,8 @@
 /** Counts the results of publishing outbox rows, and logs them. */
-import type { Outcome } from "../amqp/publisher.ts";
-import type { Logger } from "../contracts/tools.ts";
+import type { Outcome } from "../base/amqp/publisher.ts";
+import type { Logger } from "../base/contracts/tools.ts";
+import { LogThrottle } from "../base/util/process/repeats.ts";
 import type { OutboxRow } from "../outbox/row.ts";
-import { LogThrottle } from "../util/process/repeats.ts";
 import type { BacklogAge } from "./backlog-age.ts";
 import { RefusalBackoff } from "./refusal-backoff.ts";
 

@@ -5,7 +5,7 @@
  * A row is finished when its result is stored in MongoDB. For a published row, the result is a receipt (a document that
  * lists published rows). For any other row, the reason for the failure is stored in the row itself.
  */
-import type { Outcome } from "../amqp/publisher.ts";
+import type { Outcome } from "../base/amqp/publisher.ts";
 import { Watermark, type WatermarkEntry } from "./watermark.ts";
 
 export type PipelineCommand = { do: "publish" } | ReceiptCommand;

@@ -2,10 +2,11 @@
  * Applies backpressure to the relay. It limits the rows that were sent to RabbitMQ but are not yet recorded as
  * published in a receipt document. It also decides how soon the receipts are written.
  */
-import type { ConfirmedPublisher } from "../amqp/publisher.ts";
+
 import type { Backbone } from "../backbone.ts";
-import type { Logger } from "../contracts/tools.ts";
-import { messageOfError } from "../util/errors/failure.ts";
+import type { ConfirmedPublisher } from "../base/amqp/publisher.ts";
+import type { Logger } from "../base/contracts/tools.ts";
+import { messageOfError } from "../base/util/errors/failure.ts";
 import { listExpectedEvents } from "./delivery-check.ts";
 import type { Lease } from "./lease.ts";
 import { ReceiptWriter } from "./receipt-writer.ts";

@@ -2,7 +2,7 @@
  * A bounded first-in, first-out buffer between the change stream and the publisher. It lets the relay fetch the next
  * batch from MongoDB while the current batch waits for RabbitMQ's confirms.
  */
-import { Pause } from "../util/time/pause.ts";
+import { Pause } from "../base/util/time/pause.ts";
 
 export class ReadAheadBuffer<T> {
   readonly #limits: { items: number; bytes: number };

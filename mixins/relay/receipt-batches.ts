@@ -4,15 +4,15 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db, MongoClient, Timestamp } from "mongodb";
-import type { Outcome } from "../amqp/publisher.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import type { Outcome } from "../base/amqp/publisher.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { crashPoint } from "../base/util/process/crash-point.ts";
+import { LogThrottle } from "../base/util/process/repeats.ts";
+import { backOff } from "../base/util/time/back-off.ts";
+import { Pause } from "../base/util/time/pause.ts";
+import { newId } from "../base/util/values/ids.ts";
 import { type ExpectedDelivery, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, SET_BY_SERVER } from "../outbox/row.ts";
-import { crashPoint } from "../util/process/crash-point.ts";
-import { LogThrottle } from "../util/process/repeats.ts";
-import { backOff } from "../util/time/back-off.ts";
-import { Pause } from "../util/time/pause.ts";
-import { newId } from "../util/values/ids.ts";
 import { buildPublishedUpdate, buildUnpublishedUpdate } from "./row-updates.ts";
 
 /** The maximum number of outbox rows whose results are written in one batch. */

@@ -4,8 +4,8 @@
  * only the first refused row of each routing key is retried, with growing pauses, while the rest wait in the outbox.
  */
 
+import { backOff } from "../base/util/time/back-off.ts";
 import type { OutboxRow } from "../outbox/row.ts";
-import { backOff } from "../util/time/back-off.ts";
 
 /** The pause before the first retry of a row that RabbitMQ has refused. */
 export const FIRST_PAUSE_MS = 1_000;

@@ -4,12 +4,12 @@
  * The time during which a relay leads is called a term.
  */
 import type { Backbone } from "../backbone.ts";
-import type { Logger } from "../contracts/tools.ts";
+import type { Logger } from "../base/contracts/tools.ts";
+import { messageOfError } from "../base/util/errors/failure.ts";
+import { Pause } from "../base/util/time/pause.ts";
+import { newId } from "../base/util/values/ids.ts";
 import { readDatabases } from "../installation/databases.ts";
 import type { Hint } from "../outbox/commit-hints.ts";
-import { messageOfError } from "../util/errors/failure.ts";
-import { Pause } from "../util/time/pause.ts";
-import { newId } from "../util/values/ids.ts";
 import { LeaderTerm, type LeaderTermStatus } from "./leader-term.ts";
 import { Lease } from "./lease.ts";
 

@@ -1,9 +1,10 @@
 /** Sends stored events again, directly to one queue, regardless of that queue's bindings. */
-import { toAmqpMessage } from "../amqp/message.ts";
-import type { ConfirmedPublisher } from "../amqp/publisher.ts";
+
 import type { Backbone } from "../backbone.ts";
-import type { Logger } from "../contracts/tools.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { toAmqpMessage } from "../base/amqp/message.ts";
+import type { ConfirmedPublisher } from "../base/amqp/publisher.ts";
+import type { Logger } from "../base/contracts/tools.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 
 /** The number of outbox rows that are read at once. With the largest events, this is 25 MB. */

@@ -8,14 +8,14 @@
  */
 
 import type { ResumeToken } from "mongodb";
-import { type OutgoingMessage, toAmqpMessage } from "../amqp/message.ts";
-import { ConfirmedPublisher, type Outcome } from "../amqp/publisher.ts";
 import type { Backbone } from "../backbone.ts";
+import { type OutgoingMessage, toAmqpMessage } from "../base/amqp/message.ts";
+import { ConfirmedPublisher, type Outcome } from "../base/amqp/publisher.ts";
+import { traceSend } from "../base/telemetry/message-spans.ts";
+import { messageOfError } from "../base/util/errors/failure.ts";
+import { crashPoint } from "../base/util/process/crash-point.ts";
+import { DAY_MS } from "../base/util/time/clock.ts";
 import type { OutboxRow } from "../outbox/row.ts";
-import { traceSend } from "../telemetry/message-spans.ts";
-import { messageOfError } from "../util/errors/failure.ts";
-import { crashPoint } from "../util/process/crash-point.ts";
-import { DAY_MS } from "../util/time/clock.ts";
 import type { BacklogAge } from "./backlog-age.ts";
 import { OptionalEvents } from "./optional-events.ts";
 import { OutcomeLog } from "./outcome-log.ts";

@@ -3,7 +3,7 @@
  * same updates.
  */
 import type { Filter, UpdateFilter } from "mongodb";
-import type { Outcome } from "../amqp/publisher.ts";
+import type { Outcome } from "../base/amqp/publisher.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 
 export interface RowChange {

@@ -4,11 +4,11 @@
  */
 
 import { type Db, type MongoClient, Timestamp } from "mongodb";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { UnavailableError } from "../base/util/errors/errors.ts";
+import { inPages } from "../base/util/time/chunks.ts";
 import { readPublicationTimes } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, STREAMED_ROWS } from "../outbox/row.ts";
-import { UnavailableError } from "../util/errors/errors.ts";
-import { inPages } from "../util/time/chunks.ts";
 import type { ScanRange, ScanResult, SweepPosition } from "./sweep.ts";
 import { computeFinishedUpTo } from "./sweep-range.ts";
 

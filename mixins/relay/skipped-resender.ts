@@ -7,16 +7,16 @@
  */
 
 import type { Collection, Db, Filter } from "mongodb";
-import { checkQueue } from "../amqp/check-queue.ts";
-import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
+import { checkQueue } from "../base/amqp/check-queue.ts";
+import { withTemporaryChannel } from "../base/amqp/temporary-channel.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { messageOfError } from "../base/util/errors/failure.ts";
+import { inPages } from "../base/util/time/chunks.ts";
+import { groupBy } from "../base/util/values/records.ts";
 import { matches } from "../consumer/handler.ts";
 import { INBOX, type InboxEntry, RECOVERABLE_FILTER } from "../idempotency/inbox.ts";
 import { readDatabases } from "../installation/databases.ts";
 import { findHandledPatterns } from "../installation/releases.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { messageOfError } from "../util/errors/failure.ts";
-import { inPages } from "../util/time/chunks.ts";
-import { groupBy } from "../util/values/records.ts";
 import { DeliveryCheck } from "./delivery-check.ts";
 import { type LeaderTaskContext, resendToQueue } from "./resend-to-queue.ts";
 

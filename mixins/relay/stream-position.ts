@@ -3,8 +3,8 @@
  * two failures at the same position, the stream restarts at the current time. Failures to reach the server don't count.
  */
 import { MongoServerError } from "mongodb";
-import { isServerUnreachable } from "../util/errors/failure.ts";
-import { backOff } from "../util/time/back-off.ts";
+import { isServerUnreachable } from "../base/util/errors/failure.ts";
+import { backOff } from "../base/util/time/back-off.ts";
 
 /**
  * How the change stream continues after an error. With `open again`, it resumes at its position. With `lost`, it

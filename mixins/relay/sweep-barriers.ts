@@ -3,7 +3,7 @@
  * a marker row, the barrier, and waits until the stream has read it. An earlier row that is still unpublished then was
  * really missed by the stream.
  */
-import { type Deferred, deferred } from "../util/values/deferred.ts";
+import { type Deferred, deferred } from "../base/util/values/deferred.ts";
 
 /**
  * A change stream without progress for this long counts as stalled. The relay then searches the outboxes for

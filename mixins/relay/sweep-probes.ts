@@ -3,7 +3,7 @@
  * retries similar rows. The promise resolves before that response is stored in MongoDB. Otherwise one database whose
  * writes fail would delay the sweep of all databases.
  */
-import type { Outcome } from "../amqp/publisher.ts";
+import type { Outcome } from "../base/amqp/publisher.ts";
 
 export class SweepProbes {
   readonly #resolvers = new Map<string, (outcome: Outcome) => void>();

@@ -3,11 +3,11 @@
  * class executes them on MongoDB.
  */
 import type { Db, Filter, FindCursor, MongoClient, WithId } from "mongodb";
-import type { Outcome } from "../amqp/publisher.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
+import type { Outcome } from "../base/amqp/publisher.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { newId } from "../base/util/values/ids.ts";
 import { readPublicationTimes } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, REJECTED_ROWS } from "../outbox/row.ts";
-import { newId } from "../util/values/ids.ts";
 import {
   readClusterTime,
   readPosition,

@@ -2,8 +2,8 @@
  * Schedules the sweep, the relay's search for unpublished outbox rows. A sweep runs at a fixed interval, when the
  * change stream has stalled, and when rows that RabbitMQ refused are due for a retry. Only one sweep runs at a time.
  */
-import type { Logger } from "../contracts/tools.ts";
-import { messageOfError } from "../util/errors/failure.ts";
+import type { Logger } from "../base/contracts/tools.ts";
+import { messageOfError } from "../base/util/errors/failure.ts";
 import type { RowPublisher } from "./row-publisher.ts";
 import { STREAM_STALL_TIMEOUT_MS } from "./sweep-barriers.ts";
 import { SweepRunner, type SweepRunnerOptions } from "./sweep-runner.ts";

@@ -9,7 +9,7 @@
  * tests on their own store.
  */
 import type { Filter } from "mongodb";
-import type { Outcome } from "../amqp/publisher.ts";
+import type { Outcome } from "../base/amqp/publisher.ts";
 import {
   type OutboxRow,
   REJECTED_ROWS,

@@ -3,15 +3,15 @@
  * it.
  */
 import type { Context, Service } from "moleculer";
-import type { EventMeta } from "../amqp/envelope.ts";
 import type { Backbone } from "../backbone.ts";
-import { createCall } from "../contracts/call.ts";
-import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
-import type { Tools } from "../contracts/tools.ts";
-import { pickContext, readTraceparent } from "../telemetry/propagation.ts";
-import { SetupError } from "../util/errors/setup-error.ts";
-import { getField } from "../util/values/get-field.ts";
-import { formatId } from "../util/values/ids.ts";
+import type { EventMeta } from "../base/amqp/envelope.ts";
+import { createCall } from "../base/contracts/call.ts";
+import { normalizeServiceName } from "../base/contracts/schema/checked-action.ts";
+import type { Tools } from "../base/contracts/tools.ts";
+import { pickContext, readTraceparent } from "../base/telemetry/propagation.ts";
+import { SetupError } from "../base/util/errors/setup-error.ts";
+import { getField } from "../base/util/values/get-field.ts";
+import { formatId } from "../base/util/values/ids.ts";
 
 /**
  * Returns the `broker.backbone` of a service.

@@ -3,10 +3,10 @@
  * before the call, and run the called action outside the transaction.
  */
 import type { CallingOptions, Context } from "moleculer";
-import { enterCall, findRun, getScope } from "../mongo/scope.ts";
+import { enterCall, findRun, getScope } from "../base/mongo/scope.ts";
+import { isServiceUnavailable } from "../base/util/errors/failure.ts";
+import { rethrowFromBackbone } from "../base/util/errors/origin.ts";
 import { watchMerge } from "../outbox/input-guard.ts";
-import { isServiceUnavailable } from "../util/errors/failure.ts";
-import { rethrowFromBackbone } from "../util/errors/origin.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
 /**

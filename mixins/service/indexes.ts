@@ -1,6 +1,12 @@
 /** Creates the collections and indexes that the library needs in every service's database. All steps are idempotent. */
 
 import type { Collection, Db, IndexDescription } from "mongodb";
+import { dropIndexes } from "../base/mongo/drop-indexes.ts";
+import { libraryCollection, toPrefixedName } from "../base/mongo/library-collection.ts";
+import { makeIndexes, toTtlSeconds } from "../base/mongo/make-indexes.ts";
+import { rejectNameCollisions, withoutField } from "../base/mongo/name-collisions.ts";
+import type { Doc } from "../base/mongo/session-collection.ts";
+import { DAY_S } from "../base/util/time/clock.ts";
 import {
   ATTEMPTS,
   DEAD_LETTER_AUDIT,
@@ -11,11 +17,6 @@ import { IDEMPOTENCY } from "../idempotency/answer.ts";
 import { INBOX } from "../idempotency/inbox.ts";
 import { FAILED_JOBS } from "../jobs/failed-jobs.ts";
 import { moveFailedJobs } from "../jobs/upgrade.ts";
-import { dropIndexes } from "../mongo/drop-indexes.ts";
-import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
-import { makeIndexes, toTtlSeconds } from "../mongo/make-indexes.ts";
-import { rejectNameCollisions, withoutField } from "../mongo/name-collisions.ts";
-import type { Doc } from "../mongo/session-collection.ts";
 import type { Retention } from "../options.ts";
 import { DELAYED_EVENTS } from "../outbox/delayed-events.ts";
 import { ERASED } from "../outbox/erased-people.ts";
@@ -23,7 +24,6 @@ import { prepareLockCollection } from "../outbox/lock.ts";
 import { migrateOldRows } from "../outbox/migrate-old-rows.ts";
 import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
-import { DAY_S } from "../util/time/clock.ts";
 
 /**
  * The library's collection names that an application may also use. Each filter matches documents that the library has

@@ -2,17 +2,17 @@
 
 import type { Service } from "moleculer";
 import type { Backbone } from "../backbone.ts";
-import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "../base/contracts/schema/checked-action.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { rejectNameCollisions, withoutField } from "../base/mongo/name-collisions.ts";
+import { getField } from "../base/util/values/get-field.ts";
 import { SERVICES } from "../installation/databases.ts";
 import { readIdentity, saveIdentity } from "../installation/identity.ts";
 import { checkJobsCollection } from "../jobs/job.ts";
 import { JobRunner } from "../jobs/runner.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
-import { rejectNameCollisions, withoutField } from "../mongo/name-collisions.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 import { UNSHARDED_COLLECTIONS } from "../relay/unsharded-collections.ts";
-import { getField } from "../util/values/get-field.ts";
 import { getBackbone } from "./backbone-of-service.ts";
 import { checkCollectionNames } from "./indexes.ts";
 

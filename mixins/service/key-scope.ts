@@ -1,7 +1,7 @@
 /** Keeps an idempotency key that was passed to one call from leaking into the caller's later calls. */
 import type { Middleware } from "moleculer";
+import { asMiddleware } from "../base/util/process/moleculer.ts";
 import type { IdempotencyMeta } from "../idempotency.mixin.ts";
-import { asMiddleware } from "../util/process/moleculer.ts";
 import type { Call } from "./calls.ts";
 
 /**

@@ -1,11 +1,11 @@
 /** Samples the metrics that every service has, for its outbox, queues, dead letters and recurring jobs. */
 
 import type { Channel } from "amqplib";
-import { withTemporaryChannel } from "../amqp/temporary-channel.ts";
 import type { Backbone } from "../backbone.ts";
+import { withTemporaryChannel } from "../base/amqp/temporary-channel.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { readSchedules } from "../jobs/stored-schedules.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
 import { countPendingRows, findOldestPendingTime } from "../outbox/waiting-rows.ts";
 
 /** The count of pending outbox rows stops at this number, to limit the cost of the query. */

@@ -6,7 +6,8 @@ import {
   type Actions,
   checkedAction,
   requireOperator,
-} from "../contracts/schema/checked-action.ts";
+} from "../base/contracts/schema/checked-action.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { hideConfidential } from "../dead-letters/confidential.ts";
 import {
   ATTEMPTS,
@@ -18,7 +19,6 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { resolveById } from "../dead-letters/resolve.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
 import {
   type OutboxState,
   type Republished,

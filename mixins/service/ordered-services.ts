@@ -3,9 +3,9 @@
  * that starts later on another node.
  */
 import type { ServiceBroker } from "moleculer";
-import type { Subscriber } from "../amqp/topology.ts";
-import { SetupError } from "../util/errors/setup-error.ts";
-import { computeEditDistance } from "../util/values/edit-distance.ts";
+import type { Subscriber } from "../base/amqp/topology.ts";
+import { SetupError } from "../base/util/errors/setup-error.ts";
+import { computeEditDistance } from "../base/util/values/edit-distance.ts";
 
 const listConsumers = (subscribers: readonly Subscriber[]): string[] =>
   subscribers.flatMap(({ service, consumes }) => (consumes.length > 0 ? service : []));

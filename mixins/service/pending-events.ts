@@ -4,18 +4,18 @@
  */
 import { type Db, type Filter, Timestamp } from "mongodb";
 import type { Backbone } from "../backbone.ts";
+import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { SetupError } from "../base/util/errors/setup-error.ts";
+import { inPages } from "../base/util/time/chunks.ts";
 import { matchesAny } from "../consumer/handler.ts";
 import { DEAD_LETTERS, type DeadLetter } from "../dead-letters/dead-letter.ts";
 import { findProcessedIds } from "../idempotency/inbox.ts";
 import { readDatabases } from "../installation/databases.ts";
 import type { IsEventPending } from "../jobs/job.ts";
 import { shareSearch } from "../jobs/shared-search.ts";
-import { libraryCollection } from "../mongo/library-collection.ts";
 import { RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, STREAMED_ROWS, WAITING_ROWS } from "../outbox/row.ts";
 import { readPosition } from "../relay/scan-outbox.ts";
-import { SetupError } from "../util/errors/setup-error.ts";
-import { inPages } from "../util/time/chunks.ts";
 
 /** The number of documents that are processed at a time. */
 const PAGE_SIZE = 100;

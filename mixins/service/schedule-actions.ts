@@ -1,14 +1,17 @@
 /** Lets operators run a recurring job (a schedule) immediately, and delete a schedule that no node declares any more. */
 import type { ActionSchema } from "moleculer";
 import type { Backbone } from "../backbone.ts";
-import { checkedAction, requireOperator } from "../contracts/schema/checked-action.ts";
+import {
+  checkedAction,
+  requireOperator,
+} from "../base/contracts/schema/checked-action.ts";
+import { InvalidInputError, NotFoundError } from "../base/util/errors/errors.ts";
 import { readDatabases } from "../installation/databases.ts";
 import { describePause } from "../installation/pauses.ts";
 import { RunNowParams } from "../jobs/action-schemas.ts";
 import { ScheduleBusyError } from "../jobs/errors.ts";
 import { requestRun } from "../jobs/schedule.ts";
 import { deleteSchedule, REPEAT_KEY, readSchedules } from "../jobs/stored-schedules.ts";
-import { InvalidInputError, NotFoundError } from "../util/errors/errors.ts";
 import { getBackbone } from "./backbone-of-service.ts";
 
 export const jobsRunNow: ActionSchema = checkedAction(

@@ -3,7 +3,7 @@
  * types differ.
  */
 import type { Context, Service } from "moleculer";
-import type { Untyped } from "../contracts/contract.ts";
+import type { Untyped } from "../base/contracts/contract.ts";
 import type { OutboxMethods } from "../outbox.mixin.ts";
 import type { Consumes } from "./consumes.ts";
 

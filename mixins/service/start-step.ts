@@ -4,8 +4,12 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
-import { isAuthFailure, isTransient, messageOfError } from "../util/errors/failure.ts";
-import { backOff } from "../util/time/back-off.ts";
+import {
+  isAuthFailure,
+  isTransient,
+  messageOfError,
+} from "../base/util/errors/failure.ts";
+import { backOff } from "../base/util/time/back-off.ts";
 
 /** The pauses between this many attempts add up to 16 s, which is longer than a MongoDB election. */
 const MAX_ATTEMPTS = 7;

@@ -3,7 +3,7 @@
  * those of its mixins, so the running work would otherwise meet the connections that the service has closed.
  */
 import type { Service, ServiceBroker } from "moleculer";
-import { messageOfError } from "../util/errors/failure.ts";
+import { messageOfError } from "../base/util/errors/failure.ts";
 
 interface Stoppable {
   stop(): Promise<void>;

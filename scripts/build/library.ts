@@ -43,7 +43,7 @@ export async function buildLibrary(root: string, outDir: string): Promise<void> 
   });
   await bundle.close();
   writeFileSync(join(outDir, "package.json"), '{ "type": "commonjs" }\n');
-  cpSync(join(sourceDir, "operations/console/pages"), join(outDir, "pages"), {
+  cpSync(join(sourceDir, "extras/operations/console/pages"), join(outDir, "pages"), {
     recursive: true,
     filter: (file) => !file.endsWith(".ts"),
   });

@@ -36,7 +36,7 @@ const portal = readSources("portal/**/*.{ts,tsx}");
 const words = new Set(
   [
     ...portal,
-    ...readSources("{services,cli/{doctor,self-check},mixins/util/errors}/**/*.ts"),
+    ...readSources("{services,cli/{doctor,self-check},mixins/base/util/errors}/**/*.ts"),
   ].flatMap(({ text }) => text.split(/\W+/)),
 );
 const isInSource = (key: string) => key.split(/\W/).every((word) => words.has(word));

@@ -43,15 +43,13 @@ const findCrossDomainImports = (candidates: readonly Import[]): Import[] =>
   );
 
 /** The library's layers, from bottom to top. */
-const LIBRARY_LAYERS =
-  `util contracts mongo amqp telemetry outbox idempotency options.ts settings.ts installation backbone.ts
-  jobs dead-letters consumer relay health service db operations testing index.ts entries internal`.split(
-    /\s+/,
-  );
+const LIBRARY_LAYERS = `base/util base/contracts base/mongo base/amqp base/telemetry
+  outbox idempotency options.ts settings.ts installation backbone.ts jobs dead-letters consumer relay health service
+  extras/db extras/operations extras/testing index.ts entries`.split(/\s+/);
 /** Returns a library file's index in `LIBRARY_LAYERS`. Mixin and middleware files count as `service`. */
 const getLibraryLayer = (file: string): number =>
-  LIBRARY_LAYERS.indexOf(
-    file.split("/")[1].replace(/^\w+\.(mixin|middleware)\.ts$/, "service"),
+  LIBRARY_LAYERS.findIndex((layer) =>
+    file.replace(/\w+\.(mixin|middleware)\.ts$/, "service").startsWith(`mixins/${layer}`),
   );
 
 /** Returns an import cycle as text, such as "a -> b -> a", or undefined if there is none. */
@@ -166,7 +164,7 @@ describe("import rules", () => {
   it("contract files import only schemas and other contracts, and no runtime code", () => {
     const isData = ({ from, to }: Import): boolean =>
       isContract(to) ||
-      /^mixins\/internal\/(contracts|basics|operations|support)\.ts$/.test(to) ||
+      /^mixins\/entries\/internal\/(contracts|basics|operations|support)\.ts$/.test(to) ||
       (isShared(to) &&
         !/^services\/shared\/(domain|node|mongo|documents|tracing|workers)\//.test(
           to.replace(/domain\/(or-stored|refusal)/, ""),

@@ -13,7 +13,7 @@ import type { Actor, Role } from "#shared/actor";
 import { action, type Contract, defineContract } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
 import type { AnyImplementation } from "#shared/domain/implement";
-import { ConflictError } from "../../mixins/util/errors/errors.ts";
+import { ConflictError } from "../../mixins/base/util/errors/errors.ts";
 import gateway from "../../services/gateway/gateway.service.ts";
 
 const _closed = { additionalProperties: false } as const;

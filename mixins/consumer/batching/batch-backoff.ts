@@ -2,7 +2,7 @@
  * Makes a consumer's batches (events that share a transaction) smaller after a batch was aborted, and lets them grow
  * again. This affects only the speed, never the result.
  */
-import type { BatchEnded } from "../../mongo/batching/batch.ts";
+import type { BatchEnded } from "../../base/mongo/batching/batch.ts";
 
 /**
  * An aborted batch (several events in one transaction) lowers the limit of handler calls per batch. Each commit then

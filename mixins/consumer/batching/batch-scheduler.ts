@@ -3,10 +3,10 @@
  * If a batch fails, its messages return to the buffer, and are then handled in smaller batches or alone.
  */
 import type { Backbone } from "../../backbone.ts";
-import { BatchEnded } from "../../mongo/batching/batch.ts";
-import { HandlerTimeoutError } from "../../util/errors/errors.ts";
-import { isServiceUnavailable } from "../../util/errors/failure.ts";
-import { runDetached } from "../../util/process/async-context.ts";
+import { BatchEnded } from "../../base/mongo/batching/batch.ts";
+import { HandlerTimeoutError } from "../../base/util/errors/errors.ts";
+import { isServiceUnavailable } from "../../base/util/errors/failure.ts";
+import { runDetached } from "../../base/util/process/async-context.ts";
 import type { ConsumerMeter } from "../consumer-meter.ts";
 import type { WorkItem } from "../work-item.ts";
 import { BatchBackoff } from "./batch-backoff.ts";

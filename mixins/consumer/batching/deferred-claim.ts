@@ -3,8 +3,9 @@
  * before the handler runs. A `pure` handler has no effect outside its transaction, so it can safely run for a
  * duplicate. Its inbox entry is therefore sent together with its writes, and a duplicate rolls back both.
  */
+
+import { affectsAllOperations, isWriteConflict } from "../../base/util/errors/failure.ts";
 import { addInboxEntries, isInboxDuplicate } from "../../idempotency/inbox.ts";
-import { affectsAllOperations, isWriteConflict } from "../../util/errors/failure.ts";
 import {
   buildInboxEntry,
   commitDelivery,

@@ -3,7 +3,7 @@
  * The functions do no I/O, and their only side effect is to remove the selected messages from the buffer.
  */
 
-import { HandlerTimeoutError } from "../../util/errors/errors.ts";
+import { HandlerTimeoutError } from "../../base/util/errors/errors.ts";
 import type { EventHandler } from "../handler.ts";
 import { BatchBackoff } from "./batch-backoff.ts";
 

@@ -3,11 +3,11 @@
  * so that no caller fails because of another caller's work.
  */
 import type { MongoClient } from "mongodb";
-import { abortOrphanedTransactions } from "../../mongo/orphans.ts";
-import { affectsAllOperations, isWriteConflict } from "../../util/errors/failure.ts";
-import { runDetached } from "../../util/process/async-context.ts";
-import type { BackgroundSlots } from "../../util/process/background-slots.ts";
-import { deferred } from "../../util/values/deferred.ts";
+import { abortOrphanedTransactions } from "../../base/mongo/orphans.ts";
+import { affectsAllOperations, isWriteConflict } from "../../base/util/errors/failure.ts";
+import { runDetached } from "../../base/util/process/async-context.ts";
+import type { BackgroundSlots } from "../../base/util/process/background-slots.ts";
+import { deferred } from "../../base/util/values/deferred.ts";
 import type { CallDeadline } from "../call-deadline.ts";
 
 export interface QueueItem {

@@ -4,10 +4,13 @@
  * and the wait for the disk. Without load, each commits immediately.
  */
 import type { MongoClient } from "mongodb";
-import { type CollectionWrites, sendWrites } from "../../mongo/batching/send-writes.ts";
-import { RETRY_DEADLINE_MS, withTransaction } from "../../mongo/with-transaction.ts";
-import { formatId } from "../../util/values/ids.ts";
-import { groupBy } from "../../util/values/records.ts";
+import {
+  type CollectionWrites,
+  sendWrites,
+} from "../../base/mongo/batching/send-writes.ts";
+import { RETRY_DEADLINE_MS, withTransaction } from "../../base/mongo/with-transaction.ts";
+import { formatId } from "../../base/util/values/ids.ts";
+import { groupBy } from "../../base/util/values/records.ts";
 import { type CallDeadline, throwIfLate } from "../call-deadline.ts";
 import { CommitQueue, type QueueItem } from "./commit-queue.ts";
 

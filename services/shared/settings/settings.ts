@@ -315,7 +315,7 @@ export const SETTINGS = {
   },
   CRASH_AT: {
     read: text(""),
-    help: "Tests only: kill this process at a named point of the code (mixins/util/process/crash-point.ts). Refused in production.",
+    help: "Tests only: kill this process at a named point of the code (mixins/base/util/process/crash-point.ts). Refused in production.",
     example: "relay.after-confirm:3",
   },
 } as const satisfies Record<string, Setting>;

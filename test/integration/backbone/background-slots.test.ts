@@ -10,7 +10,7 @@ import {
   producerContract,
 } from "#harness/probe-domain";
 import { waitFor } from "#harness/waits";
-import { MAX_SLOT_WAIT_MS } from "../../../mixins/util/process/background-slots.ts";
+import { MAX_SLOT_WAIT_MS } from "../../../mixins/base/util/process/background-slots.ts";
 import { relay as relayContract } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -7,8 +7,8 @@ import { isDuplicateKey } from "#backbone/support";
 import { isolate } from "#backbone/testing";
 import { withFailCommand } from "#harness/fail-point";
 import { testServers } from "#harness/servers";
-import { refreshCatalog } from "../../../mixins/mongo/catalog.ts";
-import { isInfrastructureFailure } from "../../../mixins/util/errors/failure.ts";
+import { refreshCatalog } from "../../../mixins/base/mongo/catalog.ts";
+import { isInfrastructureFailure } from "../../../mixins/base/util/errors/failure.ts";
 import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
 
 interface Thing {

@@ -5,7 +5,7 @@ import { OUTBOX } from "#backbone/operations";
 import { matching, readTogether, SessionCollection } from "#backbone/support";
 import { createUniquePrefix, testServers } from "#harness/servers";
 import { createIdLoader } from "#shared/mongo/by-id";
-import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
+import { withTransaction } from "../../../mixins/base/mongo/with-transaction.ts";
 import { SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { BacklogAge } from "../../../mixins/relay/backlog-age.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

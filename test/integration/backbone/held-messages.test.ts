@@ -4,7 +4,7 @@ import amqp from "amqplib";
 import { queueDepths } from "#backbone/operations";
 import { createVhost, testServers } from "#harness/servers";
 import { waitFor } from "#harness/waits";
-import { createHeldMessageCounter } from "../../../mixins/amqp/held-messages.ts";
+import { createHeldMessageCounter } from "../../../mixins/base/amqp/held-messages.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { amqpUrl, connection } = await setUp(async (defer) => {

@@ -4,9 +4,9 @@ import { expect, it } from "@jest/globals";
 import { MongoServerError } from "mongodb";
 import { UnavailableError } from "#backbone/basics";
 import { waitFor } from "#harness/waits";
+import { rethrowFromBackbone } from "../../../mixins/base/util/errors/origin.ts";
 import { unavailablePauseMs } from "../../../mixins/jobs/job.ts";
 import { POLL_MS } from "../../../mixins/jobs/pool.ts";
-import { rethrowFromBackbone } from "../../../mixins/util/errors/origin.ts";
 import { kind, settles, setUpJobs } from "../../support/fixtures/jobs.ts";
 
 const { clock, jobs, effects, store, runner, schedule } = await setUpJobs();

@@ -6,7 +6,10 @@ import { defineConsumerContract } from "#harness/probe-domain";
 import { waitFor } from "#harness/waits";
 import { domainOf, fewestMigrations } from "#shared/domain/domain";
 import { createTransporter } from "#shared/node/transporter";
-import { MIGRATIONS, type MigrationState } from "../../../mixins/mongo/migrations.ts";
+import {
+  MIGRATIONS,
+  type MigrationState,
+} from "../../../mixins/base/mongo/migrations.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const nodes: Migrations[] = [];

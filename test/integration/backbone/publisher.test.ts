@@ -7,8 +7,11 @@ import { TcpProxy } from "#harness/proxy";
 import { createVhost } from "#harness/servers";
 import { waitFor } from "#harness/waits";
 import { createRegistry } from "#shared/domain/registry";
-import { ConfirmedPublisher, type Outcome } from "../../../mixins/amqp/publisher.ts";
-import { assertTopology, TopologyMismatchError } from "../../../mixins/amqp/topology.ts";
+import { ConfirmedPublisher, type Outcome } from "../../../mixins/base/amqp/publisher.ts";
+import {
+  assertTopology,
+  TopologyMismatchError,
+} from "../../../mixins/base/amqp/topology.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const silent = { info: () => {}, warn: () => {} };

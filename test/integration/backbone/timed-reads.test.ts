@@ -3,10 +3,10 @@ import { afterAll, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { TcpProxy } from "#harness/proxy";
 import { createUniquePrefix, testServers } from "#harness/servers";
-import { MAX_TIME_MS } from "../../../mixins/mongo/client.ts";
-import { withTimedReads } from "../../../mixins/mongo/timed-reads.ts";
+import { MAX_TIME_MS } from "../../../mixins/base/mongo/client.ts";
+import { withTimedReads } from "../../../mixins/base/mongo/timed-reads.ts";
+import { isServerUnreachable } from "../../../mixins/base/util/errors/failure.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
-import { isServerUnreachable } from "../../../mixins/util/errors/failure.ts";
 
 describe("default time limit of database reads", () => {
   const client = new MongoClient(testServers().mongoUrl, { monitorCommands: true });

@@ -13,7 +13,10 @@ import { callManagementApi, createVhost, testServers } from "#harness/servers";
 import { waitFor } from "#harness/waits";
 import { createRegistry } from "#shared/domain/registry";
 import { backboneMiddlewares } from "#shared/node/backbone";
-import { assertTopology, describeQueueUpgrade } from "../../../mixins/amqp/topology.ts";
+import {
+  assertTopology,
+  describeQueueUpgrade,
+} from "../../../mixins/base/amqp/topology.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { readEnv } from "../../../services/settings.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -7,7 +7,7 @@ import { isTransient, matching, readTogether } from "#backbone/support";
 import { isolate } from "#backbone/testing";
 import { withFailCommand } from "#harness/fail-point";
 import { testServers } from "#harness/servers";
-import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
+import { withTransaction } from "../../../mixins/base/mongo/with-transaction.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const appName = `runner-${crypto.randomUUID()}`;

@@ -1,7 +1,7 @@
 /** Tests which messages are archived as dead letters, with which error code, and that each is archived only once. */
 
 import { describe, expect, it } from "@jest/globals";
-import { DELIVERY_LIMIT } from "../../../mixins/amqp/names.ts";
+import { DELIVERY_LIMIT } from "../../../mixins/base/amqp/names.ts";
 import { setUpArchive } from "../../support/fixtures/archive.ts";
 import { type DeadLetterDetails, envelope } from "./lab.ts";
 

@@ -10,8 +10,8 @@ import {
   CHUNKS,
   type ChunkDoc,
   OPERATIONS,
-} from "../../../mixins/operations/bulk/repository.ts";
-import type { BulkView } from "../../../mixins/operations/bulk/schemas.ts";
+} from "../../../mixins/extras/operations/bulk/repository.ts";
+import type { BulkView } from "../../../mixins/extras/operations/bulk/schemas.ts";
 import { filterOf, setUpBulk } from "../../support/fixtures/bulk.ts";
 import { insertDeadLetters, waitUntilResolved } from "./steps.ts";
 

@@ -6,7 +6,10 @@ import { beforeEach, describe, expect, it } from "@jest/globals";
 import type { Static } from "typebox";
 import { waitFor } from "#harness/waits";
 import { DEAD_LETTER_AUDIT } from "../../../mixins/dead-letters/dead-letter.ts";
-import type { BulkDetail, BulkView } from "../../../mixins/operations/bulk/schemas.ts";
+import type {
+  BulkDetail,
+  BulkView,
+} from "../../../mixins/extras/operations/bulk/schemas.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { startLab } from "./lab.ts";
 import { insertDeadLetters } from "./steps.ts";

@@ -9,12 +9,12 @@ import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { defineContract, event } from "#backbone/contracts";
 import { replCommands } from "#backbone/repl";
 import { waitFor } from "#harness/waits";
+import { newId } from "../../../mixins/base/util/values/ids.ts";
 import { archiveBatch } from "../../../mixins/dead-letters/archive-batch.ts";
 import { LetterClosed, rejectIfClosed } from "../../../mixins/dead-letters/closed.ts";
 import { DeadLetterOperations } from "../../../mixins/dead-letters/operations.ts";
 import { FAILED_JOBS } from "../../../mixins/jobs/failed-jobs.ts";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
-import { newId } from "../../../mixins/util/values/ids.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround, waitForDeadLetter } from "./ground.ts";
 

@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import { consumerMixin } from "#backbone";
 import { TcpProxy } from "#harness/proxy";
 import { waitFor } from "#harness/waits";
-import { EventConnection } from "../../../mixins/amqp/connection.ts";
+import { EventConnection } from "../../../mixins/base/amqp/connection.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

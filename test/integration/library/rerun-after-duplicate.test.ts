@@ -8,7 +8,7 @@ import { Readable } from "node:stream";
 import { beforeEach, expect, it } from "@jest/globals";
 import { ObjectId } from "mongodb";
 import { testServers } from "#harness/servers";
-import { refreshCatalog } from "../../../mixins/mongo/catalog.ts";
+import { refreshCatalog } from "../../../mixins/base/mongo/catalog.ts";
 import { isolateWithHandler } from "../../support/fixtures/in-handler.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

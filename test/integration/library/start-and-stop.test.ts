@@ -9,7 +9,7 @@ import { withFailCommand } from "#harness/fail-point";
 import { TcpProxy } from "#harness/proxy";
 import { waitFor } from "#harness/waits";
 import { claimPort } from "../../../cli/system/ports.ts";
-import { abortOrphanedTransactions } from "../../../mixins/mongo/orphans.ts";
+import { abortOrphanedTransactions } from "../../../mixins/base/mongo/orphans.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

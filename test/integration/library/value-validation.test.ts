@@ -9,7 +9,7 @@ import { backbone, consumerMixin, outboxMixin } from "#backbone";
 import { defineContract, olderVersion, versionedEvent } from "#backbone/contracts";
 import { callManagementApi, testServers } from "#harness/servers";
 import { waitFor } from "#harness/waits";
-import { createRegistry } from "../../../mixins/contracts/registry.ts";
+import { createRegistry } from "../../../mixins/base/contracts/registry.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

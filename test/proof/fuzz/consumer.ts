@@ -15,7 +15,7 @@ import {
 } from "#backbone/operations";
 import type { World } from "#harness/cluster";
 import { waitFor } from "#harness/waits";
-import { RETRY_DELAYS_S, retryQueueName } from "../../../mixins/amqp/names.ts";
+import { RETRY_DELAYS_S, retryQueueName } from "../../../mixins/base/amqp/names.ts";
 import { parseIncoming } from "../../../mixins/dead-letters/incoming.ts";
 import { type FuzzMessage, randomMessages } from "./messages.ts";
 

@@ -6,8 +6,8 @@ import type { ConsumeMessage } from "amqplib";
 import fc from "fast-check";
 import type { Registry } from "#backbone/contracts";
 import { decode } from "#backbone/operations";
-import { buildCopy, readDeliveryState } from "../../../mixins/amqp/delivery.ts";
-import { readEventMeta } from "../../../mixins/amqp/message.ts";
+import { buildCopy, readDeliveryState } from "../../../mixins/base/amqp/delivery.ts";
+import { readEventMeta } from "../../../mixins/base/amqp/message.ts";
 import { parseIncoming } from "../../../mixins/dead-letters/incoming.ts";
 import { type FuzzMessage, randomMessages } from "./messages.ts";
 

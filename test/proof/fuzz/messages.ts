@@ -3,7 +3,7 @@ import fc, { type Arbitrary } from "fast-check";
 import { newId } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
 import { HEADER } from "#backbone/operations";
-import type { KnownEvent } from "../../../mixins/contracts/registry.ts";
+import type { KnownEvent } from "../../../mixins/base/contracts/registry.ts";
 import type { Schema } from "./operations.ts";
 import { hostileText, hostileValue, resolvePlaceholders, validValues } from "./values.ts";
 

@@ -4,7 +4,7 @@
  */
 import type { TSchema } from "typebox";
 import { compileValidator } from "#backbone/contracts";
-import type { Check } from "../../../mixins/contracts/schema/schema.ts";
+import type { Check } from "../../../mixins/base/contracts/schema/schema.ts";
 
 export interface Schema {
   type?: string | string[];

@@ -7,12 +7,12 @@ import {
   EVENTS_EXCHANGE,
   mainQueueName,
 } from "#backbone/operations";
-import type { OutgoingMessage } from "../../../mixins/amqp/message.ts";
+import type { OutgoingMessage } from "../../../mixins/base/amqp/message.ts";
 import {
   DELIVERY_LIMIT,
   RETRY_DELAYS_S,
   retryQueueName,
-} from "../../../mixins/amqp/names.ts";
+} from "../../../mixins/base/amqp/names.ts";
 
 export interface QueuedMessage {
   message: OutgoingMessage;

@@ -4,9 +4,9 @@
  */
 
 import { deadLetterQueueName, HEADER, mainQueueName } from "#backbone/operations";
-import { readDeliveryState } from "../../../mixins/amqp/delivery.ts";
-import type { OutgoingMessage } from "../../../mixins/amqp/message.ts";
-import { RETRY_DELAYS_S, retryQueueName } from "../../../mixins/amqp/names.ts";
+import { readDeliveryState } from "../../../mixins/base/amqp/delivery.ts";
+import type { OutgoingMessage } from "../../../mixins/base/amqp/message.ts";
+import { RETRY_DELAYS_S, retryQueueName } from "../../../mixins/base/amqp/names.ts";
 import {
   type BatchPlan,
   type Candidate,

@@ -4,7 +4,7 @@
  */
 
 import { HEADER, mainQueueName } from "#backbone/operations";
-import type { OutgoingMessage } from "../../../mixins/amqp/message.ts";
+import type { OutgoingMessage } from "../../../mixins/base/amqp/message.ts";
 import { MAX_ATTEMPTS } from "../../../mixins/consumer/retry-policy.ts";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { isRow } from "./store.ts";

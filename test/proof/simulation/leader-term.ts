@@ -5,7 +5,7 @@
 
 import { cloneDeep } from "mingo/util";
 import { FORGET_TOKEN_UPDATE } from "#backbone/operations";
-import type { Outcome } from "../../../mixins/amqp/unconfirmed.ts";
+import type { Outcome } from "../../../mixins/base/amqp/unconfirmed.ts";
 import { type OutboxRow, REJECTED_ROWS } from "../../../mixins/outbox/row.ts";
 import {
   buildHolderFilter,

@@ -4,14 +4,14 @@
  */
 
 import { inboxKey } from "#backbone/operations";
-import { type CopySteps, copySteps } from "../../../mixins/amqp/copy-steps.ts";
-import { buildCopy } from "../../../mixins/amqp/delivery.ts";
-import { toAmqpMessage } from "../../../mixins/amqp/message.ts";
+import { type CopySteps, copySteps } from "../../../mixins/base/amqp/copy-steps.ts";
+import { buildCopy } from "../../../mixins/base/amqp/delivery.ts";
+import { toAmqpMessage } from "../../../mixins/base/amqp/message.ts";
 import {
   type ConfirmResult,
   type InFlightMessage,
   UnconfirmedMessages,
-} from "../../../mixins/amqp/unconfirmed.ts";
+} from "../../../mixins/base/amqp/unconfirmed.ts";
 import {
   type DeliveryStep,
   type DeliverySteps,

@@ -1,12 +1,12 @@
 /**
  * Simulates a publisher with confirms on the simulated broker. The library's real code tracks the unconfirmed messages.
  */
-import type { OutgoingMessage } from "../../../mixins/amqp/message.ts";
+import type { OutgoingMessage } from "../../../mixins/base/amqp/message.ts";
 import type {
   InFlightMessage,
   Outcome,
   UnconfirmedMessages,
-} from "../../../mixins/amqp/unconfirmed.ts";
+} from "../../../mixins/base/amqp/unconfirmed.ts";
 import type { Broker, PublishChannel } from "./broker.ts";
 import type { Action } from "./network.ts";
 

@@ -3,7 +3,7 @@
  * database, a broker and a clock. A list of random numbers chooses each step. When the list is used up, the faults
  * stop, and all remaining work must finish.
  */
-import { RETRY_DELAYS_S, retryQueueName } from "../../../mixins/amqp/names.ts";
+import { RETRY_DELAYS_S, retryQueueName } from "../../../mixins/base/amqp/names.ts";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { SimArchiver } from "./archiver.ts";
 import { Broker } from "./broker.ts";

@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import Type from "typebox";
 import { action, defineContract } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
-import { newId } from "../../../mixins/util/values/ids.ts";
+import { newId } from "../../../mixins/base/util/values/ids.ts";
 import { setUpService } from "../../support/services/service.ts";
 
 const nest = action({

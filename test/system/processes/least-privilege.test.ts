@@ -9,7 +9,7 @@ import { allServices } from "#harness/product";
 import { ROOT } from "#harness/root";
 import { callManagementApi, createVhost, testServers } from "#harness/servers";
 import { waitFor } from "#harness/waits";
-import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
+import { withTransaction } from "../../../mixins/base/mongo/with-transaction.ts";
 import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 

@@ -4,10 +4,12 @@ import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { createUniquePrefix, testServers } from "#harness/servers";
-import { createMongoClient } from "../../../mixins/mongo/client.ts";
-import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
+import { createMongoClient } from "../../../mixins/base/mongo/client.ts";
+import { withTransaction } from "../../../mixins/base/mongo/with-transaction.ts";
 
-const CLIENT = fileURLToPath(new URL("../../../mixins/mongo/client.ts", import.meta.url));
+const CLIENT = fileURLToPath(
+  new URL("../../../mixins/base/mongo/client.ts", import.meta.url),
+);
 const DYING = `
   const { createMongoClient } = await import(process.argv[1]);
   const client = createMongoClient(process.argv[2], "dying");

@@ -1,7 +1,7 @@
 /** Tests which headers and properties the copy of a message for a retry queue keeps. */
 import { expect, it } from "@jest/globals";
 import type { ConsumeMessage } from "amqplib";
-import { buildCopy } from "../../../mixins/amqp/delivery.ts";
+import { buildCopy } from "../../../mixins/base/amqp/delivery.ts";
 
 it("a message's copy keeps the sender's headers and properties, but drops RabbitMQ's own headers", () => {
   const message = {

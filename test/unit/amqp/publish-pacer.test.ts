@@ -1,6 +1,6 @@
 /** Tests how the publisher adapts its confirm timeout and its limit of unconfirmed messages. */
 import { describe, expect, it } from "@jest/globals";
-import { PublishPacer } from "../../../mixins/amqp/pace.ts";
+import { PublishPacer } from "../../../mixins/base/amqp/pace.ts";
 
 describe("PublishPacer", () => {
   it("every publisher confirm restarts the timeout", () => {

@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import type { Message } from "amqplib";
 import fc from "fast-check";
-import { AckBatcher } from "../../../mixins/amqp/acks.ts";
+import { AckBatcher } from "../../../mixins/base/amqp/acks.ts";
 
 /**
  * Creates an AckBatcher on a fake channel that has delivered `count` messages. `fates` records how AMQP would settle

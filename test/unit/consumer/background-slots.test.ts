@@ -1,7 +1,7 @@
 /** Tests BackgroundSlots, which limits the concurrent background work of a node's consumers. */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import { BackgroundSlots } from "../../../mixins/util/process/background-slots.ts";
+import { BackgroundSlots } from "../../../mixins/base/util/process/background-slots.ts";
 
 const NEVER_MS = 2_147_483_647;
 

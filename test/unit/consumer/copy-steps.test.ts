@@ -5,8 +5,8 @@ import {
   type CopyStep,
   copySteps,
   MAX_REFUSALS,
-} from "../../../mixins/amqp/copy-steps.ts";
-import type { Outcome } from "../../../mixins/amqp/publisher.ts";
+} from "../../../mixins/base/amqp/copy-steps.ts";
+import type { Outcome } from "../../../mixins/base/amqp/publisher.ts";
 import { deliverySteps } from "../../../mixins/consumer/delivery-steps.ts";
 
 const message = {

@@ -4,8 +4,8 @@ import {
   blankBody,
   findStoredPersonIds,
   isPersonalPath,
-} from "../../../mixins/contracts/personal.ts";
-import { createRegistry } from "../../../mixins/contracts/registry.ts";
+} from "../../../mixins/base/contracts/personal.ts";
+import { createRegistry } from "../../../mixins/base/contracts/registry.ts";
 import { olderVersion, Type, versionedEvent } from "../../../mixins/entries/contracts.ts";
 
 const text = Type.String();

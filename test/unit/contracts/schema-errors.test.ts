@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { Errors } from "typebox/value";
 import { nullable, oneOf } from "#shared/fields";
-import { toFieldErrors } from "../../../mixins/contracts/schema/schema-errors.ts";
+import { toFieldErrors } from "../../../mixins/base/contracts/schema/schema-errors.ts";
 
 const messages = (schema: TSchema): string[] =>
   toFieldErrors(schema, "odd", Errors(schema, "odd")).map(({ message }) => message);

@@ -1,7 +1,7 @@
 /** Tests the cached time of the next due job, which spares MongoDB needless polls without missing a job. */
 import { expect, it } from "@jest/globals";
+import { deferred } from "../../../mixins/base/util/values/deferred.ts";
 import { MAX_CACHE_AGE_MS, NextDueCache } from "../../../mixins/jobs/next-due.ts";
-import { deferred } from "../../../mixins/util/values/deferred.ts";
 
 const at = (ms: number): Date => new Date(1_000_000 + ms);
 

@@ -10,14 +10,14 @@ import {
 } from "mongodb";
 import { UnavailableError } from "#backbone/basics";
 import { isInfrastructureFailure } from "#backbone/support";
-import { OutageProber } from "../../../mixins/amqp/probing.ts";
+import { OutageProber } from "../../../mixins/base/amqp/probing.ts";
 import {
   affectsAllOperations,
   bookkeeping,
   countsAsAttempt,
   isAuthFailure,
   isUnauthorized,
-} from "../../../mixins/util/errors/failure.ts";
+} from "../../../mixins/base/util/errors/failure.ts";
 
 const serverError = (code: number) =>
   new MongoServerError({ ok: 0, code, errmsg: `code ${code}` });

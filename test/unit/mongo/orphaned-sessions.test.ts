@@ -1,7 +1,7 @@
 /** Tests finding the MongoDB transactions that a crashed client left open. */
 import { describe, expect, it } from "@jest/globals";
-import { createMongoClient, DRIVER_NAME } from "../../../mixins/mongo/client.ts";
-import { selectOrphanedSessions } from "../../../mixins/mongo/orphans.ts";
+import { createMongoClient, DRIVER_NAME } from "../../../mixins/base/mongo/client.ts";
+import { selectOrphanedSessions } from "../../../mixins/base/mongo/orphans.ts";
 
 const clientInfo = (version, name = `nodejs|${DRIVER_NAME}`) => ({
   clientMetadata: { driver: { name, version } },

@@ -4,7 +4,7 @@ import {
   applyRateLimit,
   type CautiousReplay,
   decideSending,
-} from "../../../mixins/operations/bulk/cautious-replay.ts";
+} from "../../../mixins/extras/operations/bulk/cautious-replay.ts";
 
 const NOW = new Date("2026-01-01T12:00:00Z");
 const replayOptions = (fields: Partial<CautiousReplay>): CautiousReplay => ({

@@ -9,11 +9,11 @@ import {
   MAX_UNAVAILABLE_MS,
   markUnavailable,
   UNAVAILABLE_RETRY_MS,
-} from "../../../mixins/operations/bulk/model.ts";
+} from "../../../mixins/extras/operations/bulk/model.ts";
 import {
   buildChunks,
   type ServiceProgress,
-} from "../../../mixins/operations/bulk/repository.ts";
+} from "../../../mixins/extras/operations/bulk/repository.ts";
 
 const now = new Date("2026-12-01T12:00:00.000Z");
 const later = (ms: number) => new Date(now.getTime() + ms);

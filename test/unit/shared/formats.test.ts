@@ -7,8 +7,8 @@ import { decode } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { Email, Id, line, nullable, patterned, reference, text } from "#shared/fields";
 import { checkPhone } from "#shared/formats/phone";
-import { readEventMeta } from "../../../mixins/amqp/message.ts";
-import { FORMATS } from "../../../mixins/contracts/schema/formats.ts";
+import { readEventMeta } from "../../../mixins/base/amqp/message.ts";
+import { FORMATS } from "../../../mixins/base/contracts/schema/formats.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { readEnv } from "../../../services/settings.ts";
 

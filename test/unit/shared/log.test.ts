@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { withLogContext } from "#backbone/support";
 import { formatJsonLine, formatReadableLine, redact } from "#shared/node/log";
-import type { LogContext } from "../../../mixins/util/process/log-context.ts";
+import type { LogContext } from "../../../mixins/base/util/process/log-context.ts";
 
 const bindings = { nodeID: "node-1", ns: "app", mod: "relay" };
 const formatLine = (...args: unknown[]) =>

@@ -15,8 +15,8 @@ import {
   parseAmqpUrls,
 } from "#backbone/support";
 import type { SettingsError } from "#shared/settings/env";
-import { toConnectOptions } from "../../../mixins/amqp/url.ts";
-import { createMongoClient } from "../../../mixins/mongo/client.ts";
+import { toConnectOptions } from "../../../mixins/base/amqp/url.ts";
+import { createMongoClient } from "../../../mixins/base/mongo/client.ts";
 import { readEnv } from "../../../services/settings.ts";
 
 /** Returns the errors that these settings cause at startup. */

@@ -13,7 +13,7 @@ import { isInfrastructureFailure } from "#backbone/support";
 import { markPrechecked } from "#shared/access/prechecked";
 import { AppErrorRegenerator, isAppError } from "#shared/domain/app-error-regenerator";
 import { TypeBoxValidator } from "#shared/domain/validator";
-import { ConflictError } from "../../../mixins/util/errors/errors.ts";
+import { ConflictError } from "../../../mixins/base/util/errors/errors.ts";
 
 const broker = new ServiceBroker({ logger: false, validator: new TypeBoxValidator() });
 broker.createService({

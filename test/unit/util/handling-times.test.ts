@@ -1,11 +1,11 @@
 /** Tests how handling times are counted, and how percentiles are estimated from them. */
 import { expect, it, jest } from "@jest/globals";
-import { ConsumerMeter } from "../../../mixins/consumer/consumer-meter.ts";
-import { Traffic } from "../../../mixins/util/process/traffic.ts";
+import { Traffic } from "../../../mixins/base/util/process/traffic.ts";
 import {
   countDuration,
   estimatePercentile,
-} from "../../../mixins/util/values/durations.ts";
+} from "../../../mixins/base/util/values/durations.ts";
+import { ConsumerMeter } from "../../../mixins/consumer/consumer-meter.ts";
 
 function toHistogram(times) {
   const durations = {};

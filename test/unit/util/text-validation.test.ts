@@ -1,7 +1,7 @@
 /** Tests the validation of invisible, control and directional characters in user input. */
 import { describe, expect, it } from "@jest/globals";
 import { checkSingleLine, checkSurrogates, normalizeLine } from "#backbone/basics";
-import { checkMultiline, isBlank } from "../../../mixins/util/values/text.ts";
+import { checkMultiline, isBlank } from "../../../mixins/base/util/values/text.ts";
 
 const INVISIBLE = [
   ["nothing", ""],

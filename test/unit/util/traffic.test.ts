@@ -1,6 +1,6 @@
 /** Tests the per-minute event rates that each node reports. */
 import { expect, it } from "@jest/globals";
-import { Traffic } from "../../../mixins/util/process/traffic.ts";
+import { Traffic } from "../../../mixins/base/util/process/traffic.ts";
 
 it("the event rate covers the last minute, and is not extrapolated on a node that has just started", () => {
   // The start is rounded, because with fractions two times a minute apart may differ by slightly less than 60,000 ms.

@@ -4,7 +4,7 @@ import { newId } from "#backbone/basics";
 import { mainQueueName } from "#backbone/operations";
 import { percentile } from "#harness/figures";
 import { waitFor } from "#harness/waits";
-import { toAmqpMessage } from "../../../../mixins/amqp/message.ts";
+import { toAmqpMessage } from "../../../../mixins/base/amqp/message.ts";
 import type { Figures } from "./bench.ts";
 import { CostMeter } from "./cost.ts";
 import { runAtSteadyRate } from "./load.ts";

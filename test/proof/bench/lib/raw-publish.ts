@@ -3,7 +3,7 @@
  * confirmed, like the relay's, so this shows the highest rate that the relay could reach.
  */
 import type { ConfirmChannel } from "amqplib";
-import type { OutgoingMessage } from "../../../../mixins/amqp/message.ts";
+import type { OutgoingMessage } from "../../../../mixins/base/amqp/message.ts";
 
 export class RawPublisher {
   readonly #channel: ConfirmChannel;

@@ -5,7 +5,10 @@
 
 import { newId } from "#backbone/basics";
 import type { Version } from "#shared/contract";
-import { type OutgoingMessage, toAmqpMessage } from "../../../../mixins/amqp/message.ts";
+import {
+  type OutgoingMessage,
+  toAmqpMessage,
+} from "../../../../mixins/base/amqp/message.ts";
 import { type OutboxRow, SET_BY_SERVER } from "../../../../mixins/outbox/row.ts";
 
 export interface RowOptions {

@@ -73,7 +73,7 @@ export const mutants: readonly Mutant[] = [
     what: "Events are published without the flag `mandatory`, so RabbitMQ silently drops those that reach no queue.",
     edits: [
       {
-        file: "mixins/amqp/message.ts",
+        file: "mixins/base/amqp/message.ts",
         find: "mandatory: true",
         replace: "mandatory: false",
       },
@@ -97,7 +97,7 @@ export const mutants: readonly Mutant[] = [
     what: "A transaction commits although one of its delayed writes has failed, because its function caught the error.",
     edits: [
       {
-        file: "mixins/mongo/operation-queue.ts",
+        file: "mixins/base/mongo/operation-queue.ts",
         find: "    const { error, wasTold: reachedCallback } = this.failure;",
         replace:
           "    const { error, wasTold: reachedCallback } = this.failure;\n    this.failure = undefined;",
@@ -122,7 +122,7 @@ export const mutants: readonly Mutant[] = [
     what: "A batch commits although one handler has used a document that an earlier handler in the batch has written.",
     edits: [
       {
-        file: "mixins/mongo/batching/batch.ts",
+        file: "mixins/base/mongo/batching/batch.ts",
         find: "if (writer < this.#memberIndex) this.#hasOverlap = true;",
         replace: "if (writer < 0) this.#hasOverlap = true;",
       },

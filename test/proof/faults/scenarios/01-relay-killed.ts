@@ -2,7 +2,7 @@
  * The relay is killed between each two steps of publishing. The next relay must continue from the saved resume token
  * and the record of sent rows.
  */
-import type { CrashPoint } from "../../../../mixins/util/process/crash-point.ts";
+import type { CrashPoint } from "../../../../mixins/base/util/process/crash-point.ts";
 import type { Lab } from "../lib/lab.ts";
 import { waitUntilPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -4,7 +4,7 @@
  */
 
 import { OUTBOX } from "#backbone/operations";
-import { toAmqpMessage } from "../../../../mixins/amqp/message.ts";
+import { toAmqpMessage } from "../../../../mixins/base/amqp/message.ts";
 import type { OutboxRow } from "../../../../mixins/outbox/row.ts";
 import { scenario } from "../lib/scenario.ts";
 

@@ -6,7 +6,7 @@
 import { newId } from "#backbone/basics";
 import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
 import { waitFor } from "#harness/waits";
-import { MAX_BODY_BYTES } from "../../../../mixins/amqp/envelope.ts";
+import { MAX_BODY_BYTES } from "../../../../mixins/base/amqp/envelope.ts";
 import { scenario } from "../lib/scenario.ts";
 import { PROBE_EVENT } from "../probe/contracts.ts";
 

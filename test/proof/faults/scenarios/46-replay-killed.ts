@@ -13,9 +13,9 @@ import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
 } from "../../../../mixins/dead-letters/dead-letter.ts";
-import { findBulk } from "../../../../mixins/operations/bulk/repository.ts";
-import type { BulkView } from "../../../../mixins/operations/bulk/schemas.ts";
-import { toBulkView } from "../../../../mixins/operations/bulk/views.ts";
+import { findBulk } from "../../../../mixins/extras/operations/bulk/repository.ts";
+import type { BulkView } from "../../../../mixins/extras/operations/bulk/schemas.ts";
+import { toBulkView } from "../../../../mixins/extras/operations/bulk/views.ts";
 import type { Lab } from "../lib/lab.ts";
 import { watchMemory } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -4,7 +4,7 @@
  */
 
 import { waitFor } from "#harness/waits";
-import { buildOperatorMeta } from "../../../../mixins/contracts/schema/checked-action.ts";
+import { buildOperatorMeta } from "../../../../mixins/base/contracts/schema/checked-action.ts";
 import { type Lab, RELAY_WITHOUT_SWEEPS } from "../lib/lab.ts";
 import { assertNoDeadLetters } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";

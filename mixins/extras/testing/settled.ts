@@ -1,0 +1,128 @@
+/**
+ * Lets a test wait until its brokers have no work left. That means that all outbox rows are published, all messages and
+ * retries are handled, all dead letters are archived, and no job or delayed event is due. A test can then safely assert
+ * that something has not happened.
+ *
+ * It can't see other processes, and does not wait for future timers or for an exhausted rate limit. Stopped brokers,
+ * consumers and job runners are ignored.
+ */
+import { setTimeout as delay } from "node:timers/promises";
+import type { ServiceBroker } from "moleculer";
+import type { RetryCount, Worker } from "../../base/util/process/activity.ts";
+import { describeUnpublishedRows } from "./unpublished.ts";
+
+export interface SettleOptions {
+  /**
+   * How long to wait before throwing, in milliseconds. Default: 30,000, which is twice the sum of the default retry
+   * delays.
+   */
+  deadlineMs?: number;
+}
+
+export class NotSettledError extends Error {
+  /** One sentence for each outbox, consumer or job runner that still has work. */
+  readonly busy: readonly string[];
+
+  constructor(deadlineMs: number, busy: readonly string[]) {
+    super(`Not settled after ${deadlineMs} ms: ${busy.join("; ")}.`);
+    this.name = "NotSettledError";
+    this.busy = busy;
+  }
+}
+
+const POLL_INTERVAL_MS = 5;
+
+/**
+ * Waits until the brokers have published and handled all events, and have no job that is running or due. It does not
+ * wait for events that can't be published, or that no queue is bound for. Use it in tests instead of sleeping.
+ * @throws NotSettledError at the deadline. Its message says what is still busy
+ */
+export function settled(
+  brokers: ServiceBroker | readonly ServiceBroker[],
+  options?: SettleOptions,
+): Promise<void> {
+  return waitUntilIdle(brokers, describeUnpublishedRows, options);
+}
+
+/**
+ * Waits like `settled`, but ignores the outbox. An isolated service needs this, because no relay publishes its events.
+ */
+export const waitForJobs = (
+  broker: ServiceBroker,
+  options?: SettleOptions,
+): Promise<void> => waitUntilIdle(broker, async () => [], options);
+
+async function waitUntilIdle(
+  brokers: ServiceBroker | readonly ServiceBroker[],
+  describeOutboxes: typeof describeUnpublishedRows,
+  { deadlineMs = 30_000 }: SettleOptions = {},
+): Promise<void> {
+  const deadline = performance.now() + deadlineMs;
+  for (;;) {
+    const nodes = [brokers].flat().filter(({ started, backbone }) => started && backbone);
+    const pendingWork = await describePendingWork(nodes, describeOutboxes);
+    if (pendingWork.length === 0) return;
+    if (performance.now() > deadline) throw new NotSettledError(deadlineMs, pendingWork);
+    await delay(POLL_INTERVAL_MS);
+  }
+}
+
+const listWorkers = (nodes: readonly ServiceBroker[]): Worker[] =>
+  nodes.flatMap(({ backbone }) => [...backbone.activity.workers]);
+
+const countActivity = (nodes: readonly ServiceBroker[]): number =>
+  nodes.reduce((sum, { backbone }) => sum + backbone.activity.steps, 0);
+
+/**
+ * Returns how many of a service's messages are waiting in retry queues, from each node's count of the retries that it
+ * has sent and not got back. A retry that returns to another node is counted there as `fromElsewhere`, and is
+ * subtracted. With a single node nothing is subtracted, because such retries were sent by an earlier process.
+ */
+function countRetries(counts: readonly RetryCount[]): number {
+  const hasSeveralNodes = counts.length > 1;
+  return counts.reduce(
+    (sum, count) => sum + count.waiting - (hasSeveralNodes ? count.fromElsewhere : 0),
+    0,
+  );
+}
+
+function describeLocalWork(nodes: readonly ServiceBroker[]): string[] {
+  const retryMaps = nodes.map(({ backbone }) => backbone.activity.retries);
+  const services = new Set(retryMaps.flatMap((retries) => [...retries.keys()]));
+  return [
+    ...listWorkers(nodes).flatMap((worker) => worker.busy() ?? []),
+    ...[...services].flatMap((service) => {
+      const count = countRetries(
+        retryMaps.flatMap((retries) => retries.get(service) ?? []),
+      );
+      return count > 0 ? `${service} waits for retries: ${count}` : [];
+    }),
+  ];
+}
+
+/**
+ * Returns one sentence for each piece of unfinished work, or an empty list if the nodes are idle. It checks in the
+ * order in which an event travels: outbox, queue, consumer, job. Queues and due jobs are queried only if the in-memory
+ * state shows no work. Work can move during the check, so the nodes count as idle only if their activity counters have
+ * not changed meanwhile.
+ */
+async function describePendingWork(
+  nodes: readonly ServiceBroker[],
+  describeOutboxes: typeof describeUnpublishedRows,
+): Promise<string[]> {
+  const activityBefore = countActivity(nodes);
+  const pendingOutboxes = await describeOutboxes(nodes.map(({ backbone }) => backbone));
+  const workers = listWorkers(nodes);
+  if (pendingOutboxes.length + describeLocalWork(nodes).length === 0)
+    for (const worker of workers) worker.hurry?.();
+  const knownWork = [...pendingOutboxes, ...describeLocalWork(nodes)];
+  if (knownWork.length > 0) return knownWork;
+  const queuedWork = await Promise.all(workers.map((worker) => worker.waiting()));
+  const pendingWork = [
+    ...queuedWork.flatMap((description) => description ?? []),
+    ...describeLocalWork(nodes),
+  ];
+  return pendingWork.length > 0 || countActivity(nodes) === activityBefore
+    ? pendingWork
+    : ["new work keeps arriving"];
+}
