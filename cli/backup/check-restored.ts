@@ -6,7 +6,7 @@ import type { Db } from "mongodb";
 import {
   computeBalancesFromPostings,
   findImbalances,
-} from "../../services/billing/ledger/trial-balance.ts";
+} from "../../services/billing/books/ledger/trial-balance.ts";
 import { hasAdmin } from "../../services/iam/accounts/first-admin.ts";
 import { users } from "../../services/iam/repository.ts";
 import type { Databases } from "../installation/transaction.ts";

@@ -5,7 +5,7 @@
  */
 import { DAY_MS } from "#backbone/basics";
 import type { IssuedNumbers } from "#shared/mongo/unfinished-restore";
-import { toRestoreCounterId } from "../../services/billing/invoices/number.ts";
+import { toRestoreCounterId } from "../../services/billing/documents/invoices/number.ts";
 import { findLatestBackup } from "../../services/ops/backups.ts";
 import type { Databases } from "../installation/transaction.ts";
 import { say } from "../terminal/say.ts";

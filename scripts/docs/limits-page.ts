@@ -14,23 +14,26 @@ import {
 import { MAX_SVG_SECONDS } from "#shared/files/resize-in-process";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { POOL_LIMITS } from "#shared/workers/pool";
+import { MAX_ACCOUNT_LINES } from "../../services/billing/books/payers/statement.ts";
 import {
   MAX_ARCHIVE_FILES,
   MAX_UNPACKED_MB,
-} from "../../services/billing/bank-files/archive.ts";
+} from "../../services/billing/documents/bank-files/archive.ts";
 import {
   MAX_PAYER_LENGTH,
   MAX_PAYMENT_TEXT_LENGTH,
   MAX_TRANSFERS,
-} from "../../services/billing/bank-files/import-file.ts";
-import { MAX_EXPORT_LINES } from "../../services/billing/bank-files/table/read-export.ts";
-import { MAX_CHARGES, MAX_SHEET_ROWS } from "../../services/billing/imports/schemas.ts";
-import { MAX_ACCOUNT_LINES } from "../../services/billing/payers/statement.ts";
+} from "../../services/billing/documents/bank-files/import-file.ts";
+import { MAX_EXPORT_LINES } from "../../services/billing/documents/bank-files/table/read-export.ts";
+import {
+  MAX_CHARGES,
+  MAX_SHEET_ROWS,
+} from "../../services/billing/features/imports/schemas.ts";
+import { MAX_JOURNAL_LINES } from "../../services/billing/features/reports/journal.ts";
 import {
   MAX_CSV_EARNINGS,
   MAX_PDF_EARNINGS,
-} from "../../services/billing/payouts/model.ts";
-import { MAX_JOURNAL_LINES } from "../../services/billing/reports/journal.ts";
+} from "../../services/billing/sources/payouts/model.ts";
 import { MAX_SLOW_WRITES } from "../../services/gateway/access/overload.ts";
 import { MAX_DEPTH } from "../../services/gateway/requests/json-guard.ts";
 import { buildRoutes } from "../../services/gateway/routes.ts";

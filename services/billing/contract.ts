@@ -3,61 +3,69 @@
 import Type from "typebox";
 import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
 import { exportPerson } from "#shared/fields";
+import { payerActions, payerConsumes, payerSchemas } from "./books/payers/contract.ts";
+import { metrics } from "./contract-metrics.ts";
+import { settings } from "./contract-settings.ts";
 import {
   statementActions,
   statementEvents,
   statementSchemas,
   statementStateMachines,
-} from "./bank-files/contract.ts";
+} from "./documents/bank-files/contract.ts";
 import {
   paymentActions,
   paymentConsumes,
   paymentEvents,
   paymentSchemas,
   paymentStateMachines,
-} from "./card-payments/contract.ts";
-import { PaymentSchema, RefundSchema } from "./card-payments/schemas.ts";
-import { periodActions, periodEvents, periodSchemas } from "./closing/contract.ts";
-import { connectActions, connectSchemas } from "./connected-accounts/contract.ts";
-import { metrics } from "./contract-metrics.ts";
-import { settings } from "./contract-settings.ts";
-import {
-  feeActions,
-  feeConsumes,
-  feeEvents,
-  feeSchemas,
-  feeStateMachines,
-} from "./house-fees/contract.ts";
-import { chargeActions, sheetActions } from "./imports/contract.ts";
+} from "./documents/card-payments/contract.ts";
+import { PaymentSchema, RefundSchema } from "./documents/card-payments/schemas.ts";
 import {
   invoicingActions,
   invoicingConsumes,
   invoicingEvents,
   invoicingSchemas,
   invoicingStateMachines,
-} from "./invoices/contract.ts";
-import { billActions, billSchemas, billStateMachines } from "./job-bills/contract.ts";
+} from "./documents/invoices/contract.ts";
+import {
+  periodActions,
+  periodEvents,
+  periodSchemas,
+} from "./features/closing/contract.ts";
+import { chargeActions, sheetActions } from "./features/imports/contract.ts";
 import {
   manualActions,
   manualEvents,
   manualSchemas,
   manualStateMachines,
-} from "./manual-entries/contract.ts";
-import { opsActions, opsConsumes, opsEvents } from "./ops/contract.ts";
-import { linkActions, linkEvents } from "./payer-links/contract.ts";
-import { payerActions, payerConsumes, payerSchemas } from "./payers/contract.ts";
+} from "./features/manual-entries/contract.ts";
+import { opsActions, opsConsumes, opsEvents } from "./features/ops/contract.ts";
+import { portfolioActions } from "./features/portfolio/contract.ts";
+import { reminderActions, reminderEvents } from "./features/reminders/contract.ts";
+import { reportActions, reportSchemas } from "./features/reports/contract.ts";
+import { connectActions, connectSchemas } from "./sources/connected-accounts/contract.ts";
+import {
+  feeActions,
+  feeConsumes,
+  feeEvents,
+  feeSchemas,
+  feeStateMachines,
+} from "./sources/house-fees/contract.ts";
+import {
+  billActions,
+  billSchemas,
+  billStateMachines,
+} from "./sources/job-bills/contract.ts";
+import { linkActions, linkEvents } from "./sources/payer-links/contract.ts";
 import {
   payoutActions,
   payoutConsumes,
   payoutEvents,
   payoutSchemas,
   payoutStateMachines,
-} from "./payouts/contract.ts";
-import { portfolioActions } from "./portfolio/contract.ts";
-import { reminderActions, reminderEvents } from "./reminders/contract.ts";
-import { reportActions, reportSchemas } from "./reports/contract.ts";
+} from "./sources/payouts/contract.ts";
 
-export { MoneyOverviewSchema } from "./reports/contract.ts";
+export { MoneyOverviewSchema } from "./features/reports/contract.ts";
 
 export const billing = defineContract({
   service: "billing",
@@ -165,4 +173,4 @@ declare module "#shared/contract" {
   interface ActionTypes extends ActionsOf<typeof billing> {}
 }
 
-export { FoundPayersSchema } from "./portfolio/contract.ts";
+export { FoundPayersSchema } from "./features/portfolio/contract.ts";

@@ -8,12 +8,17 @@ import { parseImports } from "../../scripts/testing/specifiers.ts";
 const BILLING = "services/billing";
 /** The layers from top to bottom. The top-level files come first, because they wire the folders together. */
 const FOLDERS =
-  `billing.service.ts contract.ts contract-metrics.ts contract-settings.ts actions
-  migrations portfolio revisions closing manual-entries reminders imports reports personal-data ops
-  bank-matching bookings-and-jobs card-settlement job-bills payouts connected-accounts payer-links house-fees
-  issuing payers ledger
-  bank-files invoices card-payments basics`.split(/\s+/);
-const getLayerIndex = (file) => FOLDERS.indexOf(file.split("/")[2]);
+  `billing.service.ts contract.ts contract-metrics.ts contract-settings.ts actions migrations
+  features/portfolio features/revisions features/closing features/manual-entries features/reminders features/imports
+  features/reports features/personal-data features/ops
+  sources/bank-matching sources/bookings-and-jobs sources/card-settlement sources/job-bills sources/payouts
+  sources/connected-accounts sources/payer-links sources/house-fees
+  books/issuing books/payers books/ledger
+  documents/bank-files documents/invoices documents/card-payments documents/basics`.split(
+    /\s+/,
+  );
+const getLayerIndex = (file) =>
+  FOLDERS.findIndex((folder) => `${file}/`.startsWith(`${BILLING}/${folder}/`));
 
 const files = readdirSync(join(ROOT, BILLING), { recursive: true, encoding: "utf8" })
   .filter((name) => name.endsWith(".ts"))

@@ -29,7 +29,7 @@ const getDomain = (file: string): string | undefined =>
   /^services\/(?!shared\/)([^/]+)\//.exec(file)?.[1];
 /** Matches the data-only files that a contract may import, including the contracts of a large domain's features. */
 const isPartOfContract = (file: string): boolean =>
-  /^services\/[^/]+\/((schemas|states|topics|contract-[a-z-]+)|[^/]+\/(contract|schemas|states|money))\.ts$/.test(
+  /^services\/[^/]+\/((schemas|states|topics|contract-[a-z-]+)|.+\/(contract|schemas|states|money))\.ts$/.test(
     file,
   );
 const isContract = (file: string): boolean =>

@@ -6,7 +6,7 @@ import { TABLE_LIMITS } from "#shared/tables/limits";
 import {
   MAX_PAYMENT_TEXT_LENGTH,
   MAX_TRANSFERS,
-} from "../../services/billing/bank-files/import-file.ts";
+} from "../../services/billing/documents/bank-files/import-file.ts";
 import { MAX_SPREADSHEET_BYTES } from "../../services/residency/schemas.ts";
 import { PNG } from "./product.ts";
 

@@ -1,16 +1,22 @@
 /** Checks that the ledger, the payments, the refunds and the bookings agree with each other. */
 import type { Db } from "mongodb";
-import type {
-  PaymentDoc,
-  RefundDoc,
-} from "../../services/billing/card-payments/model.ts";
-import { payments, refunds } from "../../services/billing/card-payments/repository.ts";
-import { receivable } from "../../services/billing/ledger/accounts.ts";
-import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
+import { receivable } from "../../services/billing/books/ledger/accounts.ts";
+import {
+  POSTINGS,
+  type PostingDoc,
+} from "../../services/billing/books/ledger/postings.ts";
 import {
   computeBalancesFromPostings,
   loadStoredBalances,
-} from "../../services/billing/ledger/trial-balance.ts";
+} from "../../services/billing/books/ledger/trial-balance.ts";
+import type {
+  PaymentDoc,
+  RefundDoc,
+} from "../../services/billing/documents/card-payments/model.ts";
+import {
+  payments,
+  refunds,
+} from "../../services/billing/documents/card-payments/repository.ts";
 import { findDailyFaults } from "./daily-books.ts";
 import { findAccountFaults, loadLedgerAccounts } from "./payer-accounts.ts";
 

@@ -4,8 +4,8 @@
  * balances are then correct too, provided that each document and its corrections change the ledger only on the
  * document's own day. This file checks that condition.
  */
-import { toAccountGroup } from "../../services/billing/ledger/accounts.ts";
-import type { PostingDoc } from "../../services/billing/ledger/postings.ts";
+import { toAccountGroup } from "../../services/billing/books/ledger/accounts.ts";
+import type { PostingDoc } from "../../services/billing/books/ledger/postings.ts";
 
 interface DatedDocument {
   _id: string;

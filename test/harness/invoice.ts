@@ -5,7 +5,7 @@ import {
   type Line,
   newDraft,
   toIssuedInvoice,
-} from "../../services/billing/invoices/model.ts";
+} from "../../services/billing/documents/invoices/model.ts";
 
 export const NOW = new Date("2026-12-18T10:00:00Z");
 const ID = "01932b6e-7c00-7000-8000-000000000001";

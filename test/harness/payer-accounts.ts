@@ -3,21 +3,24 @@
  * statements.
  */
 import type { Db } from "mongodb";
-import type { TransferDoc } from "../../services/billing/bank-files/model.ts";
-import { transfers } from "../../services/billing/bank-files/repository.ts";
 import {
-  computeOutstanding,
-  type InvoiceDoc,
-} from "../../services/billing/invoices/model.ts";
-import { invoices } from "../../services/billing/invoices/repository.ts";
-import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
-import type { AccountDoc } from "../../services/billing/payers/account.ts";
-import type { AllocationDoc, ItemDoc } from "../../services/billing/payers/item.ts";
+  POSTINGS,
+  type PostingDoc,
+} from "../../services/billing/books/ledger/postings.ts";
+import type { AccountDoc } from "../../services/billing/books/payers/account.ts";
+import type { AllocationDoc, ItemDoc } from "../../services/billing/books/payers/item.ts";
 import {
   accounts,
   allocations,
   items,
-} from "../../services/billing/payers/repository.ts";
+} from "../../services/billing/books/payers/repository.ts";
+import type { TransferDoc } from "../../services/billing/documents/bank-files/model.ts";
+import { transfers } from "../../services/billing/documents/bank-files/repository.ts";
+import {
+  computeOutstanding,
+  type InvoiceDoc,
+} from "../../services/billing/documents/invoices/model.ts";
+import { invoices } from "../../services/billing/documents/invoices/repository.ts";
 
 export interface Accounts {
   accounts: readonly AccountDoc[];

@@ -13,10 +13,10 @@ import { createMongoClient } from "../../mixins/base/mongo/client.ts";
 import { BackgroundSlots } from "../../mixins/base/util/process/background-slots.ts";
 import { GroupCommit } from "../../mixins/outbox/batching/group-commit.ts";
 import type { TransactionOptions } from "../../mixins/outbox/tx.ts";
-import { issueBatch } from "../../services/billing/house-fees/issue-run.ts";
-import type { InvoiceDoc } from "../../services/billing/invoices/model.ts";
-import { findSettings } from "../../services/billing/invoices/repository.ts";
-import { issueAll } from "../../services/billing/issuing/issue.ts";
+import { issueAll } from "../../services/billing/books/issuing/issue.ts";
+import type { InvoiceDoc } from "../../services/billing/documents/invoices/model.ts";
+import { findSettings } from "../../services/billing/documents/invoices/repository.ts";
+import { issueBatch } from "../../services/billing/sources/house-fees/issue-run.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const [name = "", buildingId = "", mode = "", ...ids] = process.argv.slice(2);

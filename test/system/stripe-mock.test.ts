@@ -7,7 +7,7 @@ import { describe, expect, it } from "@jest/globals";
 import { waitFor } from "#harness/waits";
 import { claimRandomPort, isListening } from "../../cli/system/ports.ts";
 import { ensureTool } from "../../scripts/testing/tools.ts";
-import { stripeProvider } from "../../services/billing/card-payments/providers/stripe.ts";
+import { stripeProvider } from "../../services/billing/documents/card-payments/providers/stripe.ts";
 import { type Defer, setUp } from "../support/fixtures/set-up.ts";
 
 const BINARY = process.env.STRIPE_MOCK ?? (await ensureTool("stripe-mock"));

@@ -4,10 +4,10 @@
  */
 import type { Db } from "mongodb";
 import { type Migration, upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
-import { choosePostingDays, toLocalDay } from "../ledger/calendar.ts";
-import { loadCaptions } from "../ledger/captions.ts";
-import { readCalendar } from "../ledger/periods.ts";
-import { type PostingDoc, postings } from "../ledger/postings.ts";
+import { choosePostingDays, toLocalDay } from "../books/ledger/calendar.ts";
+import { loadCaptions } from "../books/ledger/captions.ts";
+import { readCalendar } from "../books/ledger/periods.ts";
+import { type PostingDoc, postings } from "../books/ledger/postings.ts";
 
 const INCOMPLETE = { day: { $exists: false } };
 

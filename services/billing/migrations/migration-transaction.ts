@@ -1,6 +1,6 @@
 import type { Db } from "mongodb";
 import { SessionCollection } from "#backbone/support";
-import type { LedgerWriter } from "../ledger/postings.ts";
+import type { LedgerWriter } from "../books/ledger/postings.ts";
 
 /**
  * Runs a migration's work in a MongoDB transaction. A migration has only the database and not the service's store, so

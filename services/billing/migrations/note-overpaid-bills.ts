@@ -3,10 +3,10 @@
  * a bill has the amount 0, and is open if a manager has marked it as unpaid, which reversed nothing.
  */
 import { type Migration, upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
-import { sumAmounts } from "../bank-files/parsed-statement.ts";
-import { jobBills } from "../job-bills/repository.ts";
-import { payable } from "../ledger/accounts.ts";
-import { postings } from "../ledger/postings.ts";
+import { payable } from "../books/ledger/accounts.ts";
+import { postings } from "../books/ledger/postings.ts";
+import { sumAmounts } from "../documents/bank-files/parsed-statement.ts";
+import { jobBills } from "../sources/job-bills/repository.ts";
 import { inTransaction } from "./migration-transaction.ts";
 
 export const noteOverpaidBills: Migration = (db, logger) =>

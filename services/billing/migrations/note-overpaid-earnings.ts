@@ -1,9 +1,9 @@
 /** A migration that copies from the ledger to the earnings what service providers owe after refunds that followed a payout. */
 import { type Migration, upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
-import { payments } from "../card-payments/repository.ts";
-import { payable } from "../ledger/accounts.ts";
-import { postings } from "../ledger/postings.ts";
-import { earnings } from "../payouts/repository.ts";
+import { payable } from "../books/ledger/accounts.ts";
+import { postings } from "../books/ledger/postings.ts";
+import { payments } from "../documents/card-payments/repository.ts";
+import { earnings } from "../sources/payouts/repository.ts";
 import { inTransaction } from "./migration-transaction.ts";
 
 export const noteOverpaidEarnings: Migration = (db, logger) =>

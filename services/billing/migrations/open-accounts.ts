@@ -4,29 +4,29 @@
  * has all of that money.
  */
 import { type Migration, upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
-import { transfers } from "../bank-files/repository.ts";
-import { toLocalDay } from "../basics/days.ts";
-import { payments } from "../card-payments/repository.ts";
-import {
-  applyPayment,
-  computeOutstanding,
-  getSourcePaymentId,
-  type InvoiceDoc,
-} from "../invoices/model.ts";
-import { billingSettings, invoices } from "../invoices/repository.ts";
-import { union, withAccountChanges } from "../payers/account.ts";
-import { AccountBook } from "../payers/book.ts";
-import { isChargedByName, resolveAccountIds } from "../payers/find.ts";
-import { type NewItem, newItem } from "../payers/item.ts";
+import { union, withAccountChanges } from "../books/payers/account.ts";
+import { AccountBook } from "../books/payers/book.ts";
+import { isChargedByName, resolveAccountIds } from "../books/payers/find.ts";
+import { type NewItem, newItem } from "../books/payers/item.ts";
 import {
   loadAccounts,
   loadAllocations,
   loadInto,
   saveAccountBook,
   toReplaceOperation,
-} from "../payers/load.ts";
-import { receipts } from "../payers/receipts.ts";
-import { type AccountsTx, items } from "../payers/repository.ts";
+} from "../books/payers/load.ts";
+import { receipts } from "../books/payers/receipts.ts";
+import { type AccountsTx, items } from "../books/payers/repository.ts";
+import { transfers } from "../documents/bank-files/repository.ts";
+import { toLocalDay } from "../documents/basics/days.ts";
+import { payments } from "../documents/card-payments/repository.ts";
+import {
+  applyPayment,
+  computeOutstanding,
+  getSourcePaymentId,
+  type InvoiceDoc,
+} from "../documents/invoices/model.ts";
+import { billingSettings, invoices } from "../documents/invoices/repository.ts";
 import { inTransaction } from "./migration-transaction.ts";
 
 /** Returns whether an invoice is issued, and has payments without allocations or is overpaid. */

@@ -5,16 +5,16 @@
  */
 
 import { type Migration, WITHOUT_DEADLINE } from "#backbone/support";
-import { choosePostingDays } from "../ledger/calendar.ts";
-import { parseCause } from "../ledger/cause.ts";
-import { lockCalendar, periods } from "../ledger/periods.ts";
+import { choosePostingDays } from "../books/ledger/calendar.ts";
+import { parseCause } from "../books/ledger/cause.ts";
+import { lockCalendar, periods } from "../books/ledger/periods.ts";
 import {
   type Entry,
   type LedgerWriter,
   POSTINGS,
   type PostingDoc,
   postEntries,
-} from "../ledger/postings.ts";
+} from "../books/ledger/postings.ts";
 import { inTransaction } from "./migration-transaction.ts";
 
 /**

@@ -5,8 +5,17 @@
  */
 import type { Db } from "mongodb";
 import type { Logger } from "#backbone";
-import type { TransferDoc } from "../bank-files/model.ts";
-import { transfers } from "../bank-files/repository.ts";
+import type { AccountDoc } from "../books/payers/account.ts";
+import { isSameName } from "../books/payers/name-words.ts";
+import {
+  type AccountsTx,
+  accounts,
+  items,
+  OPEN_ITEM_FILTER,
+  UNPAID_FILTER,
+} from "../books/payers/repository.ts";
+import type { TransferDoc } from "../documents/bank-files/model.ts";
+import { transfers } from "../documents/bank-files/repository.ts";
 import {
   assignEntryKeys,
   getBookedAmount,
@@ -14,17 +23,8 @@ import {
   lockSharedAccount,
   type NeighbourBuilding,
   sumBookedAmounts,
-} from "../bank-files/shared-account.ts";
-import { billingSettings, invoices } from "../invoices/repository.ts";
-import type { AccountDoc } from "../payers/account.ts";
-import { isSameName } from "../payers/name-words.ts";
-import {
-  type AccountsTx,
-  accounts,
-  items,
-  OPEN_ITEM_FILTER,
-  UNPAID_FILTER,
-} from "../payers/repository.ts";
+} from "../documents/bank-files/shared-account.ts";
+import { billingSettings, invoices } from "../documents/invoices/repository.ts";
 import { inTransaction } from "./migration-transaction.ts";
 
 interface SharedAccount {

@@ -5,9 +5,13 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body } from "#harness/product";
-import { bank, revenue } from "../../../services/billing/ledger/accounts.ts";
-import { BALANCES } from "../../../services/billing/ledger/balances.ts";
-import { credit, debit, postEntries } from "../../../services/billing/ledger/postings.ts";
+import { bank, revenue } from "../../../services/billing/books/ledger/accounts.ts";
+import { BALANCES } from "../../../services/billing/books/ledger/balances.ts";
+import {
+  credit,
+  debit,
+  postEntries,
+} from "../../../services/billing/books/ledger/postings.ts";
 import { openProduct } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

@@ -9,8 +9,8 @@ import {
   createKeyForbiddenError,
   createProviderUnavailableError,
   ProviderRefusedError,
-} from "../../../services/billing/card-payments/errors.ts";
-import { sendTransferJob } from "../../../services/billing/payouts/send-transfer.ts";
+} from "../../../services/billing/documents/card-payments/errors.ts";
+import { sendTransferJob } from "../../../services/billing/sources/payouts/send-transfer.ts";
 import { entry, message, payee, payment } from "../../support/bank-files.ts";
 import { camt } from "../../support/camt.ts";
 import { setUpProviderMoney } from "../../support/fixtures/provider-money.ts";

@@ -3,8 +3,8 @@ import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
 import { DAY_MS } from "#backbone/basics";
 import type { Body } from "#harness/product";
-import { toLocalDay } from "../../../services/billing/basics/days.ts";
-import { getNextPeriodStart } from "../../../services/billing/house-fees/calendar.ts";
+import { toLocalDay } from "../../../services/billing/documents/basics/days.ts";
+import { getNextPeriodStart } from "../../../services/billing/sources/house-fees/calendar.ts";
 import { setUpFeeHouses } from "../../support/fixtures/fee-house.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

@@ -7,11 +7,11 @@ import { buildMetricOptions } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { billing } from "../../../cli/repl/billing.ts";
 import { signWebhook } from "../../../cli/sandbox/webhooks.ts";
-import { MAX_DECLINES } from "../../../services/billing/card-payments/decisions.ts";
-import { createDeps } from "../../../services/billing/card-payments/deps.ts";
-import { payments } from "../../../services/billing/card-payments/repository.ts";
-import { ALL_TIME, BALANCES } from "../../../services/billing/ledger/balances.ts";
-import { sampleBilling } from "../../../services/billing/ops/sample.ts";
+import { ALL_TIME, BALANCES } from "../../../services/billing/books/ledger/balances.ts";
+import { MAX_DECLINES } from "../../../services/billing/documents/card-payments/decisions.ts";
+import { createDeps } from "../../../services/billing/documents/card-payments/deps.ts";
+import { payments } from "../../../services/billing/documents/card-payments/repository.ts";
+import { sampleBilling } from "../../../services/billing/features/ops/sample.ts";
 import { eventOf, setUpPayments } from "../../support/fixtures/payments.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 

@@ -5,12 +5,19 @@
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body } from "#harness/product";
-import type { PaymentDoc } from "../../../services/billing/card-payments/model.ts";
-import { payments } from "../../../services/billing/card-payments/repository.ts";
-import { recordCardReturn } from "../../../services/billing/card-settlement/payer-items.ts";
-import { disputeReserve, receivable } from "../../../services/billing/ledger/accounts.ts";
-import { buildCardEntry } from "../../../services/billing/ledger/card-entries.ts";
-import { credit, debit, postEntry } from "../../../services/billing/ledger/postings.ts";
+import {
+  disputeReserve,
+  receivable,
+} from "../../../services/billing/books/ledger/accounts.ts";
+import { buildCardEntry } from "../../../services/billing/books/ledger/card-entries.ts";
+import {
+  credit,
+  debit,
+  postEntry,
+} from "../../../services/billing/books/ledger/postings.ts";
+import type { PaymentDoc } from "../../../services/billing/documents/card-payments/model.ts";
+import { payments } from "../../../services/billing/documents/card-payments/repository.ts";
+import { recordCardReturn } from "../../../services/billing/sources/card-settlement/payer-items.ts";
 import { day, setUpPayers } from "../../support/fixtures/payers.ts";
 
 const world = await setUpPayers({ services: ["billing", "booking"] });

@@ -4,7 +4,7 @@ import { DAY_MS } from "#backbone/basics";
 import { expectBooksToBalance } from "#harness/court";
 import { CARD } from "#harness/paying";
 import type { Body } from "#harness/product";
-import { payments } from "../../../services/billing/card-payments/repository.ts";
+import { payments } from "../../../services/billing/documents/card-payments/repository.ts";
 import { setUpProviderMoney } from "../../support/fixtures/provider-money.ts";
 import { allowServerErrors } from "../../support/server-errors.ts";
 

@@ -9,7 +9,7 @@ import { CARD, SANDBOX_SECRET } from "#harness/paying";
 import type { Body } from "#harness/product";
 import { waitFor } from "#harness/waits";
 import { signWebhook } from "../../../cli/sandbox/webhooks.ts";
-import { payments } from "../../../services/billing/card-payments/repository.ts";
+import { payments } from "../../../services/billing/documents/card-payments/repository.ts";
 import { eventOf, setUpPayments } from "../../support/fixtures/payments.ts";
 import { allowServerErrors } from "../../support/server-errors.ts";
 

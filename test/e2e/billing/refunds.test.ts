@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { expectBooksToBalance } from "#harness/court";
 import { buildWorkSlot, Market } from "#harness/market";
-import { invoices } from "../../../services/billing/invoices/repository.ts";
+import { invoices } from "../../../services/billing/documents/invoices/repository.ts";
 import { setUpProviderMoney } from "../../support/fixtures/provider-money.ts";
 
 const fixture = await setUpProviderMoney();

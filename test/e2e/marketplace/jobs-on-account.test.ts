@@ -5,7 +5,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { buildOfferLines } from "#harness/market";
 import type { Body, Person } from "#harness/product";
-import { toLocalDay } from "../../../services/billing/ledger/calendar.ts";
+import { toLocalDay } from "../../../services/billing/books/ledger/calendar.ts";
 import { BOB, entry, message, payee, payment } from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";
 import { code, HOUR, setUpMarketplace } from "../../support/fixtures/marketplace.ts";

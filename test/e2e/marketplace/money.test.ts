@@ -4,7 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { publishEvents } from "#harness/crowd";
 import { buildWorkSlot } from "#harness/market";
 import type { Body } from "#harness/product";
-import { MAX_CSV_EARNINGS } from "../../../services/billing/payouts/model.ts";
+import { MAX_CSV_EARNINGS } from "../../../services/billing/sources/payouts/model.ts";
 import { copyUpTo } from "../../support/copies.ts";
 import { download, textOfPdf } from "../../support/documents.ts";
 import { code, DAY, HOUR, setUpMarketplace } from "../../support/fixtures/marketplace.ts";

@@ -9,7 +9,7 @@ import { expect, it } from "@jest/globals";
 import { createResources } from "#harness/ground";
 import { allServices, createProductWorld, startProduct } from "#harness/product";
 import { ROOT } from "#harness/root";
-import { billingSettings } from "../../../services/billing/invoices/repository.ts";
+import { billingSettings } from "../../../services/billing/documents/invoices/repository.ts";
 import { dockerfile } from "../../support/fixtures/image.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

@@ -9,44 +9,44 @@ import { newId } from "#backbone/basics";
 import { createWorld } from "#harness/cluster";
 import { findAccountFaults, loadLedgerAccounts } from "#harness/payer-accounts";
 import { testServers } from "#harness/servers";
-import { transfers } from "../../../services/billing/bank-files/repository.ts";
-import { TransferBooker } from "../../../services/billing/bank-matching/transfer-booker.ts";
-import { newCreditNote } from "../../../services/billing/invoices/credit-note.ts";
+import { buildInvoiceEntry } from "../../../services/billing/books/issuing/entries.ts";
+import {
+  bank,
+  cash,
+  providerClearing,
+  receivable,
+} from "../../../services/billing/books/ledger/accounts.ts";
+import {
+  credit,
+  debit,
+  POSTINGS,
+  postEntries,
+} from "../../../services/billing/books/ledger/postings.ts";
+import { loadTrialBalance } from "../../../services/billing/books/ledger/trial-balance.ts";
+import {
+  loadAccountTotals,
+  viewAccounts,
+} from "../../../services/billing/books/payers/balances.ts";
+import { AccountBook } from "../../../services/billing/books/payers/book.ts";
+import { getNetAmount, newItem } from "../../../services/billing/books/payers/item.ts";
+import { loadAccounts } from "../../../services/billing/books/payers/load.ts";
+import { accounts, items } from "../../../services/billing/books/payers/repository.ts";
+import { transfers } from "../../../services/billing/documents/bank-files/repository.ts";
+import { newCreditNote } from "../../../services/billing/documents/invoices/credit-note.ts";
 import {
   applyPayment,
   computeOutstanding,
   applyCredit as credited,
   type InvoiceDoc,
   toIssuedInvoice,
-} from "../../../services/billing/invoices/model.ts";
-import { invoices } from "../../../services/billing/invoices/repository.ts";
-import { buildInvoiceEntry } from "../../../services/billing/issuing/entries.ts";
-import {
-  bank,
-  cash,
-  providerClearing,
-  receivable,
-} from "../../../services/billing/ledger/accounts.ts";
-import {
-  credit,
-  debit,
-  POSTINGS,
-  postEntries,
-} from "../../../services/billing/ledger/postings.ts";
-import { loadTrialBalance } from "../../../services/billing/ledger/trial-balance.ts";
+} from "../../../services/billing/documents/invoices/model.ts";
+import { invoices } from "../../../services/billing/documents/invoices/repository.ts";
 import {
   recordManualItem,
   reverseManualItem,
-} from "../../../services/billing/manual-entries/record.ts";
+} from "../../../services/billing/features/manual-entries/record.ts";
 import { openAccounts } from "../../../services/billing/migrations/open-accounts.ts";
-import {
-  loadAccountTotals,
-  viewAccounts,
-} from "../../../services/billing/payers/balances.ts";
-import { AccountBook } from "../../../services/billing/payers/book.ts";
-import { getNetAmount, newItem } from "../../../services/billing/payers/item.ts";
-import { loadAccounts } from "../../../services/billing/payers/load.ts";
-import { accounts, items } from "../../../services/billing/payers/repository.ts";
+import { TransferBooker } from "../../../services/billing/sources/bank-matching/transfer-booker.ts";
 import { ANN, BOB, entry, REVERSED } from "../../support/bank-files.ts";
 import { billingOn, NOW } from "../../support/fixtures/billing-db.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -5,12 +5,8 @@ import { newId } from "#backbone/basics";
 import { inTransaction } from "#backbone/operations";
 import { createWorld } from "#harness/cluster";
 import { createRegistry } from "#shared/domain/registry";
-import { TRANSFERS } from "../../../services/billing/bank-files/repository.ts";
-import { closeBooksUntil } from "../../../services/billing/closing/close.ts";
-import { billingSettings } from "../../../services/billing/invoices/repository.ts";
-import { newSettings } from "../../../services/billing/invoices/settings.ts";
-import { bank, revenue } from "../../../services/billing/ledger/accounts.ts";
-import { ensurePeriodIndexes } from "../../../services/billing/ledger/periods.ts";
+import { bank, revenue } from "../../../services/billing/books/ledger/accounts.ts";
+import { ensurePeriodIndexes } from "../../../services/billing/books/ledger/periods.ts";
 import {
   credit,
   debit,
@@ -19,8 +15,12 @@ import {
   POSTINGS,
   type PostingDoc,
   postEntry,
-} from "../../../services/billing/ledger/postings.ts";
-import { correctBalances } from "../../../services/billing/ledger/rebuild-balances.ts";
+} from "../../../services/billing/books/ledger/postings.ts";
+import { correctBalances } from "../../../services/billing/books/ledger/rebuild-balances.ts";
+import { TRANSFERS } from "../../../services/billing/documents/bank-files/repository.ts";
+import { billingSettings } from "../../../services/billing/documents/invoices/repository.ts";
+import { newSettings } from "../../../services/billing/documents/invoices/settings.ts";
+import { closeBooksUntil } from "../../../services/billing/features/closing/close.ts";
 import { completePostings } from "../../../services/billing/migrations/complete-postings.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -7,13 +7,13 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { startSandbox } from "../../../cli/sandbox/server.ts";
 import { signWebhook } from "../../../cli/sandbox/webhooks.ts";
-import { WebhookRefusedError } from "../../../services/billing/card-payments/errors.ts";
-import { sandboxProvider } from "../../../services/billing/card-payments/providers/sandbox.ts";
-import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
+import { WebhookRefusedError } from "../../../services/billing/documents/card-payments/errors.ts";
+import { sandboxProvider } from "../../../services/billing/documents/card-payments/providers/sandbox.ts";
+import { stripeProvider } from "../../../services/billing/documents/card-payments/providers/stripe.ts";
 import {
   fromStripeAmount,
   toStripeAmount,
-} from "../../../services/billing/card-payments/providers/stripe-objects.ts";
+} from "../../../services/billing/documents/card-payments/providers/stripe-objects.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { buildSignedWebhook, KEY, StripePeer } from "../../support/peers/stripe.ts";
 

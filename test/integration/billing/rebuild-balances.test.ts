@@ -5,16 +5,16 @@ import { newId } from "#backbone/basics";
 import { inTransaction } from "#backbone/operations";
 import { createWorld } from "#harness/cluster";
 import { createRegistry } from "#shared/domain/registry";
-import { bank, revenue } from "../../../services/billing/ledger/accounts.ts";
-import { BALANCES } from "../../../services/billing/ledger/balances.ts";
+import { bank, revenue } from "../../../services/billing/books/ledger/accounts.ts";
+import { BALANCES } from "../../../services/billing/books/ledger/balances.ts";
 import {
   credit,
   debit,
   ensureLedgerIndexes,
   postEntries,
-} from "../../../services/billing/ledger/postings.ts";
-import { correctBalances } from "../../../services/billing/ledger/rebuild-balances.ts";
-import { loadTrialBalance } from "../../../services/billing/ledger/trial-balance.ts";
+} from "../../../services/billing/books/ledger/postings.ts";
+import { correctBalances } from "../../../services/billing/books/ledger/rebuild-balances.ts";
+import { loadTrialBalance } from "../../../services/billing/books/ledger/trial-balance.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

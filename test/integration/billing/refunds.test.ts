@@ -11,8 +11,11 @@ import billing from "../../../services/billing/billing.service.ts";
 import {
   newPayment,
   type PaymentDoc,
-} from "../../../services/billing/card-payments/model.ts";
-import { payments, refunds } from "../../../services/billing/card-payments/repository.ts";
+} from "../../../services/billing/documents/card-payments/model.ts";
+import {
+  payments,
+  refunds,
+} from "../../../services/billing/documents/card-payments/repository.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

@@ -1,7 +1,7 @@
 /** Tests opening Stripe connected accounts when the platform may use only one of Stripe's two account APIs, v1 or v2. */
 import { beforeEach, expect, it } from "@jest/globals";
-import { retryWithNewKey } from "../../../services/billing/card-payments/fresh-key.ts";
-import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
+import { retryWithNewKey } from "../../../services/billing/documents/card-payments/fresh-key.ts";
+import { stripeProvider } from "../../../services/billing/documents/card-payments/providers/stripe.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { HttpPeer } from "../../support/peers/http.ts";
 import { KEY } from "../../support/peers/stripe.ts";

@@ -1,8 +1,8 @@
 /** Tests the Stripe adapter in the edge cases that Stripe's documentation warns of, against a stateful mock. */
 import { describe, expect, it } from "@jest/globals";
-import { isKeyForbidden } from "../../../services/billing/card-payments/errors.ts";
-import { retryWithNewKey } from "../../../services/billing/card-payments/fresh-key.ts";
-import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
+import { isKeyForbidden } from "../../../services/billing/documents/card-payments/errors.ts";
+import { retryWithNewKey } from "../../../services/billing/documents/card-payments/fresh-key.ts";
+import { stripeProvider } from "../../../services/billing/documents/card-payments/providers/stripe.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { buildSignedWebhook, KEY, StripePeer } from "../../support/peers/stripe.ts";
 

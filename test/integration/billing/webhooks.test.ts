@@ -9,7 +9,7 @@ import {
   ensureWebhookIndexes,
   storeWebhook,
   WEBHOOKS,
-} from "../../../services/billing/card-payments/webhooks.ts";
+} from "../../../services/billing/documents/card-payments/webhooks.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

@@ -4,8 +4,11 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import type { Body } from "#harness/product";
-import { invoices } from "../../../services/billing/invoices/repository.ts";
-import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
+import {
+  POSTINGS,
+  type PostingDoc,
+} from "../../../services/billing/books/ledger/postings.ts";
+import { invoices } from "../../../services/billing/documents/invoices/repository.ts";
 import { ANN, BOB, entry, message, REVERSED } from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";
 import { newActor } from "../../support/services/actors.ts";

@@ -5,7 +5,7 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { buildWorkSlot } from "#harness/market";
-import { allocateNumbers } from "../../../services/billing/invoices/number.ts";
+import { allocateNumbers } from "../../../services/billing/documents/invoices/number.ts";
 import { newActor } from "../../support/services/actors.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 

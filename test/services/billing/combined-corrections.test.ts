@@ -4,8 +4,11 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
-import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
-import { accounts, items } from "../../../services/billing/payers/repository.ts";
+import {
+  POSTINGS,
+  type PostingDoc,
+} from "../../../services/billing/books/ledger/postings.ts";
+import { accounts, items } from "../../../services/billing/books/payers/repository.ts";
 import { ANN, balance, entry, message, zip } from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";
 import { newActor } from "../../support/services/actors.ts";

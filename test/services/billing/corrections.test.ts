@@ -3,10 +3,16 @@ import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { findDailyFaults } from "#harness/daily-books";
 import { loadLedgerAccounts } from "#harness/payer-accounts";
-import { RUNS, type RunDoc } from "../../../services/billing/house-fees/repository.ts";
-import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
-import { correctBalances } from "../../../services/billing/ledger/rebuild-balances.ts";
+import {
+  POSTINGS,
+  type PostingDoc,
+} from "../../../services/billing/books/ledger/postings.ts";
+import { correctBalances } from "../../../services/billing/books/ledger/rebuild-balances.ts";
 import { redateReversals } from "../../../services/billing/migrations/redate-reversals.ts";
+import {
+  RUNS,
+  type RunDoc,
+} from "../../../services/billing/sources/house-fees/repository.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 
 const billing = await setUpBilling();

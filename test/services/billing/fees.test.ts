@@ -4,9 +4,9 @@ import { newId } from "#backbone/basics";
 import {
   dayAfter,
   getNextPeriodStart,
-} from "../../../services/billing/house-fees/calendar.ts";
-import { issueBatch } from "../../../services/billing/house-fees/issue-run.ts";
-import { BATCH_SIZE } from "../../../services/billing/house-fees/run-job.ts";
+} from "../../../services/billing/sources/house-fees/calendar.ts";
+import { issueBatch } from "../../../services/billing/sources/house-fees/issue-run.ts";
+import { BATCH_SIZE } from "../../../services/billing/sources/house-fees/run-job.ts";
 import { newResident } from "../../support/services/actors.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 

@@ -1,8 +1,8 @@
 /** Tests the bills of jobs on account: disputes, what a provider must pay back, and marking a bill as paid. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { jobBills } from "../../../services/billing/job-bills/repository.ts";
 import { noteOverpaidBills } from "../../../services/billing/migrations/note-overpaid-bills.ts";
+import { jobBills } from "../../../services/billing/sources/job-bills/repository.ts";
 import { newActor } from "../../support/services/actors.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 

@@ -1,13 +1,17 @@
 /** Tests marketplace jobs whose end billing has missed: how they are listed, and what a payout by hand books. Also tests the exceptions that a payout's preview shows. */
 import { expect, it } from "@jest/globals";
 import { DAY_MS, MINUTE_MS, newId } from "#backbone/basics";
-import { newPayment } from "../../../services/billing/card-payments/model.ts";
-import { payments } from "../../../services/billing/card-payments/repository.ts";
-import { buildCardEntry } from "../../../services/billing/ledger/card-entries.ts";
-import { credit, debit, postEntries } from "../../../services/billing/ledger/postings.ts";
+import { buildCardEntry } from "../../../services/billing/books/ledger/card-entries.ts";
+import {
+  credit,
+  debit,
+  postEntries,
+} from "../../../services/billing/books/ledger/postings.ts";
+import { newPayment } from "../../../services/billing/documents/card-payments/model.ts";
+import { payments } from "../../../services/billing/documents/card-payments/repository.ts";
 import { inTransaction } from "../../../services/billing/migrations/migration-transaction.ts";
 import { noteOverpaidEarnings } from "../../../services/billing/migrations/note-overpaid-earnings.ts";
-import { earnings } from "../../../services/billing/payouts/repository.ts";
+import { earnings } from "../../../services/billing/sources/payouts/repository.ts";
 import { newActor } from "../../support/services/actors.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 

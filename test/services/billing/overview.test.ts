@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
-import { classifyAge } from "../../../services/billing/reports/receivables.ts";
+import { classifyAge } from "../../../services/billing/features/reports/receivables.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 
 const billing = await setUpBilling();

@@ -4,7 +4,7 @@
  */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { accounts } from "../../../services/billing/payers/repository.ts";
+import { accounts } from "../../../services/billing/books/payers/repository.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 
 const billing = await setUpBilling();

@@ -1,7 +1,7 @@
 /** Tests that the debits for a payout run are recognised when a part of the run is paid by hand. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { payoutRuns } from "../../../services/billing/payouts/repository.ts";
+import { payoutRuns } from "../../../services/billing/sources/payouts/repository.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 
 const billing = await setUpBilling();

@@ -2,7 +2,7 @@
 import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
-import { addDays, toLocalDay } from "../../../services/billing/basics/days.ts";
+import { addDays, toLocalDay } from "../../../services/billing/documents/basics/days.ts";
 import { textOfPdf } from "../../support/documents.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
 import { setUpBilling } from "../../support/services/billing.ts";

@@ -5,8 +5,8 @@ import {
   ALL_TIME,
   BALANCES,
   SLOT_COUNT,
-} from "../../../services/billing/ledger/balances.ts";
-import { POSTINGS } from "../../../services/billing/ledger/postings.ts";
+} from "../../../services/billing/books/ledger/balances.ts";
+import { POSTINGS } from "../../../services/billing/books/ledger/postings.ts";
 import { newActor } from "../../support/services/actors.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 

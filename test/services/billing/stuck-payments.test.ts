@@ -4,8 +4,11 @@
  */
 import { expect, it } from "@jest/globals";
 import { MINUTE_MS, newId, UnavailableError } from "#backbone/basics";
-import { newPayment } from "../../../services/billing/card-payments/model.ts";
-import { payments, refunds } from "../../../services/billing/card-payments/repository.ts";
+import { newPayment } from "../../../services/billing/documents/card-payments/model.ts";
+import {
+  payments,
+  refunds,
+} from "../../../services/billing/documents/card-payments/repository.ts";
 import { newActor } from "../../support/services/actors.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 

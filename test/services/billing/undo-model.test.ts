@@ -5,9 +5,12 @@
 import { expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { DAY_MS } from "#backbone/basics";
-import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
-import { getReceivableAccount } from "../../../services/billing/payers/account.ts";
-import { accounts } from "../../../services/billing/payers/repository.ts";
+import {
+  POSTINGS,
+  type PostingDoc,
+} from "../../../services/billing/books/ledger/postings.ts";
+import { getReceivableAccount } from "../../../services/billing/books/payers/account.ts";
+import { accounts } from "../../../services/billing/books/payers/repository.ts";
 import type { Entry } from "../../support/camt.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 

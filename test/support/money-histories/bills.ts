@@ -1,5 +1,5 @@
 /** The steps and laws of histories in which the building orders on account, and pays the bill by bank transfer. */
-import { toLocalDay } from "../../../services/billing/ledger/calendar.ts";
+import { toLocalDay } from "../../../services/billing/books/ledger/calendar.ts";
 import { camt } from "../camt.ts";
 import { checkUndisputed, findListedDebt, sum } from "./steps.ts";
 

@@ -6,12 +6,12 @@
 import { expect } from "@jest/globals";
 import fc from "fast-check";
 import { DAY_MS, newId } from "#backbone/basics";
-import { addDays, toLocalDay } from "../../../services/billing/basics/days.ts";
+import { addDays, toLocalDay } from "../../../services/billing/documents/basics/days.ts";
 import {
   dayAfter,
   dayToPeriod,
   getNextPeriodStart,
-} from "../../../services/billing/house-fees/calendar.ts";
+} from "../../../services/billing/sources/house-fees/calendar.ts";
 
 const DAYS = 70;
 const FEE = 31_000;

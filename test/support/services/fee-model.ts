@@ -5,8 +5,8 @@
  */
 import { expect } from "@jest/globals";
 import fc from "fast-check";
-import { addDays, toLocalDay } from "../../../services/billing/basics/days.ts";
-import { getNextPeriodStart } from "../../../services/billing/house-fees/calendar.ts";
+import { addDays, toLocalDay } from "../../../services/billing/documents/basics/days.ts";
+import { getNextPeriodStart } from "../../../services/billing/sources/house-fees/calendar.ts";
 
 const DAYS = 85;
 const CLOSE = { on: 45, until: 20 };

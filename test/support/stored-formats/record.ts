@@ -87,7 +87,12 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
     ? await addFilesAndSecrets(house)
     : undefined;
   const others = services.includes("marketplace") ? ["clara.clean@example.com"] : [];
-  if (await release.load("services/billing/payers/contract.ts")) {
+  if (
+    await release.load(
+      "services/billing/books/payers/contract.ts",
+      "services/billing/payers/contract.ts",
+    )
+  ) {
     const leaveSauna = format >= 7 ? await bookSauna(house) : undefined;
     const office = await addBookkeeping(house, sandbox.url, () => quiet(world));
     if (format >= 4) await correctBooks(office);

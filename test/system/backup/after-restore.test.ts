@@ -12,7 +12,7 @@ import { acquireServerLock } from "#harness/turns";
 import { readManifest } from "../../../cli/backup/manifest.ts";
 import { restoreServices } from "../../../cli/backup/restore.ts";
 import { runTransactionAs } from "../../../cli/installation/transaction.ts";
-import { allocateNumbers } from "../../../services/billing/invoices/number.ts";
+import { allocateNumbers } from "../../../services/billing/documents/invoices/number.ts";
 import { DELETE_AGAIN_JOB } from "../../../services/iam/contract.ts";
 import { allocateTicketNumber } from "../../../services/tickets/repository.ts";
 import { newFolder } from "../../support/fixtures/package.ts";

@@ -7,8 +7,8 @@ import { FAILED_JOBS } from "#backbone/operations";
 import { listUnpublishedIds } from "#harness/outbox";
 import { ADMIN } from "#harness/product";
 import { waitFor } from "#harness/waits";
-import { newPayment } from "../../../services/billing/card-payments/model.ts";
-import { payments } from "../../../services/billing/card-payments/repository.ts";
+import { newPayment } from "../../../services/billing/documents/card-payments/model.ts";
+import { payments } from "../../../services/billing/documents/card-payments/repository.ts";
 import { describeInChromium, poison, setUpPages } from "../../support/fixtures/pages.ts";
 
 const { world, broker, rest, admin, faults, logIn } = await setUpPages();

@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { buildOfferLines, buildWorkSlot } from "#harness/market";
 import { allServices } from "#harness/product";
-import { toLocalDay } from "../../../services/billing/ledger/calendar.ts";
+import { toLocalDay } from "../../../services/billing/books/ledger/calendar.ts";
 import { BOB } from "../../support/bank-files.ts";
 import { camt, IBAN } from "../../support/camt.ts";
 import { setUpMarketplace } from "../../support/fixtures/marketplace.ts";

@@ -5,7 +5,7 @@ import { buildOfferLines } from "#harness/market";
 import { CARD } from "#harness/paying";
 import { allServices } from "#harness/product";
 import { waitFor } from "#harness/waits";
-import { toLocalDay } from "../../../services/billing/ledger/calendar.ts";
+import { toLocalDay } from "../../../services/billing/books/ledger/calendar.ts";
 import { BOB, balance, entry, message } from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";
 import { DAY, setUpMarketplace } from "../../support/fixtures/marketplace.ts";

@@ -50,8 +50,8 @@ const node = async (...args: string[]) =>
 
 it("a newly added translation is accepted by the API, and used in e-mails and PDFs", async () => {
   const program = `
-    import { LanguageSchema } from "./services/billing/invoices/schemas.ts";
-    import { renderStatement } from "./services/billing/payouts/statement.ts";
+    import { LanguageSchema } from "./services/billing/documents/invoices/schemas.ts";
+    import { renderStatement } from "./services/billing/sources/payouts/statement.ts";
     import { renderPreviewMarkdown } from "./services/notifications/templates/preview.ts";
     const pdf = await renderStatement({ earnings: [], from: null, to: new Date("2027-03-01T12:00Z"), language: "eo" });
     console.log(JSON.stringify([JSON.stringify(LanguageSchema), renderPreviewMarkdown("eo"), pdf.toString("base64")]));`;

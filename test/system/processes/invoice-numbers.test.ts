@@ -9,15 +9,18 @@ import { newId } from "#backbone/basics";
 import { buildContent, buildLine } from "#harness/invoice";
 import { createUniquePrefix, testServers } from "#harness/servers";
 import { waitFor } from "#harness/waits";
-import { openFile } from "../../../services/billing/invoices/files.ts";
-import { type InvoiceDoc, newDraft } from "../../../services/billing/invoices/model.ts";
+import { ensureLedgerIndexes } from "../../../services/billing/books/ledger/postings.ts";
+import { openFile } from "../../../services/billing/documents/invoices/files.ts";
+import {
+  type InvoiceDoc,
+  newDraft,
+} from "../../../services/billing/documents/invoices/model.ts";
 import {
   billingSettings,
   ensureInvoiceIndexes,
   invoices,
-} from "../../../services/billing/invoices/repository.ts";
-import { newSettings } from "../../../services/billing/invoices/settings.ts";
-import { ensureLedgerIndexes } from "../../../services/billing/ledger/postings.ts";
+} from "../../../services/billing/documents/invoices/repository.ts";
+import { newSettings } from "../../../services/billing/documents/invoices/settings.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const SCRIPT = fileURLToPath(

@@ -3,8 +3,8 @@ import { expect, it } from "@jest/globals";
 import {
   readAmounts,
   readBalances,
-} from "../../../services/billing/imports/read-amounts.ts";
-import { readCharges } from "../../../services/billing/imports/read-charges.ts";
+} from "../../../services/billing/features/imports/read-amounts.ts";
+import { readCharges } from "../../../services/billing/features/imports/read-charges.ts";
 
 const house = {
   units: ["1", "2"].map((name) => ({ unitId: name, name, holders: [] })),

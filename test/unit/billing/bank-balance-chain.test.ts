@@ -6,9 +6,9 @@ import {
   findBalanceMismatches,
   listBankDays,
   mergeBankDays,
-} from "../../../services/billing/bank-files/chain.ts";
-import { sumAmounts } from "../../../services/billing/bank-files/parsed-statement.ts";
-import { readStatements } from "../../../services/billing/bank-files/read.ts";
+} from "../../../services/billing/documents/bank-files/chain.ts";
+import { sumAmounts } from "../../../services/billing/documents/bank-files/parsed-statement.ts";
+import { readStatements } from "../../../services/billing/documents/bank-files/read.ts";
 import { balance, entry, message, mt940 } from "../../support/bank-files.ts";
 
 const day = "2026-03-02";

@@ -1,7 +1,7 @@
 /** Tests reading the account and balances from bank exports, and exports with misleading headings or rows. */
 import { describe, expect, it } from "@jest/globals";
-import type { Statement } from "../../../services/billing/bank-files/parsed-statement.ts";
-import { readStatements } from "../../../services/billing/bank-files/read.ts";
+import type { Statement } from "../../../services/billing/documents/bank-files/parsed-statement.ts";
+import { readStatements } from "../../../services/billing/documents/bank-files/read.ts";
 import { EXPORTS } from "../../support/bank-exports.ts";
 import { ANN, BOB } from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";

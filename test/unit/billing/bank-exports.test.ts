@@ -1,9 +1,9 @@
 /** Tests importing bank exports in CSV and .xlsx: known layouts, ambiguous columns and saved column mappings. */
 import { describe, expect, it } from "@jest/globals";
 import { unpackList } from "#shared/workers/packed";
-import { transfersInFile } from "../../../services/billing/bank-files/import-file.ts";
-import { readStatements } from "../../../services/billing/bank-files/read.ts";
-import type { ExportSettings } from "../../../services/billing/bank-files/table/read-export.ts";
+import { transfersInFile } from "../../../services/billing/documents/bank-files/import-file.ts";
+import { readStatements } from "../../../services/billing/documents/bank-files/read.ts";
+import type { ExportSettings } from "../../../services/billing/documents/bank-files/table/read-export.ts";
 import { type BankExport, EXPORTS } from "../../support/bank-exports.ts";
 import { ANN } from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";

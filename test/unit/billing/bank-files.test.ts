@@ -2,14 +2,14 @@
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import { unpackList } from "#shared/workers/packed";
-import { matchesIban } from "../../../services/billing/bank-files/account.ts";
+import { matchesIban } from "../../../services/billing/documents/bank-files/account.ts";
 import {
   MAX_ARCHIVE_FILES,
   MAX_UNPACKED_MB,
-} from "../../../services/billing/bank-files/archive.ts";
-import { parseCamt } from "../../../services/billing/bank-files/camt.ts";
-import { transfersInFile } from "../../../services/billing/bank-files/import-file.ts";
-import { parseMt940 } from "../../../services/billing/bank-files/mt940.ts";
+} from "../../../services/billing/documents/bank-files/archive.ts";
+import { parseCamt } from "../../../services/billing/documents/bank-files/camt.ts";
+import { transfersInFile } from "../../../services/billing/documents/bank-files/import-file.ts";
+import { parseMt940 } from "../../../services/billing/documents/bank-files/mt940.ts";
 import {
   ANN,
   account,

@@ -7,7 +7,7 @@ import {
   MAX_PAYMENT_TEXT_LENGTH,
   MAX_TRANSFERS,
   transfersInFile,
-} from "../../../services/billing/bank-files/import-file.ts";
+} from "../../../services/billing/documents/bank-files/import-file.ts";
 import { camt, IBAN } from "../../support/camt.ts";
 
 const statement = {

@@ -1,10 +1,10 @@
 /** Tests parsing CAMT.053 and MT940 statements, and the line numbers in parse errors. */
 import { describe, expect, it } from "@jest/globals";
-import { parseCamt } from "../../../services/billing/bank-files/camt.ts";
-import { parseMt940 } from "../../../services/billing/bank-files/mt940.ts";
-import { deduplicateEntries } from "../../../services/billing/bank-files/overlap.ts";
-import { readStatements } from "../../../services/billing/bank-files/read.ts";
-import { extractReferences } from "../../../services/billing/basics/reference.ts";
+import { parseCamt } from "../../../services/billing/documents/bank-files/camt.ts";
+import { parseMt940 } from "../../../services/billing/documents/bank-files/mt940.ts";
+import { deduplicateEntries } from "../../../services/billing/documents/bank-files/overlap.ts";
+import { readStatements } from "../../../services/billing/documents/bank-files/read.ts";
+import { extractReferences } from "../../../services/billing/documents/basics/reference.ts";
 import { camt, IBAN } from "../../support/camt.ts";
 
 const catchError = (read: () => unknown) => {

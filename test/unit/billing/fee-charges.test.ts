@@ -7,19 +7,19 @@ import {
   dayToPeriod,
   getNextPeriodStart,
   periodToSpan,
-} from "../../../services/billing/house-fees/calendar.ts";
+} from "../../../services/billing/sources/house-fees/calendar.ts";
 import {
   computeHolders,
   findOverlapDay,
   type Holder,
   type Occupant,
-} from "../../../services/billing/house-fees/holders.ts";
+} from "../../../services/billing/sources/house-fees/holders.ts";
 import {
   computeCharges,
   newPlan,
   type PlanDoc,
-} from "../../../services/billing/house-fees/plan.ts";
-import type { BillableUnit } from "../../../services/billing/house-fees/unit-history.ts";
+} from "../../../services/billing/sources/house-fees/plan.ts";
+import type { BillableUnit } from "../../../services/billing/sources/house-fees/unit-history.ts";
 
 const NOW = new Date("2026-12-18T10:00:00Z");
 const plan = (overrides: Partial<PlanDoc> = {}): PlanDoc => ({

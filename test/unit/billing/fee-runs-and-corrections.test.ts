@@ -1,26 +1,26 @@
 /** Tests that fee runs and corrections charge each day of a unit once, to the right payer. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { countDays } from "../../../services/billing/house-fees/calendar.ts";
+import { countDays } from "../../../services/billing/sources/house-fees/calendar.ts";
 import {
   checkPayers,
   listRecharges,
-} from "../../../services/billing/house-fees/check-invoices.ts";
+} from "../../../services/billing/sources/house-fees/check-invoices.ts";
 import {
   computeHolders,
   type Holder,
   type Occupant,
-} from "../../../services/billing/house-fees/holders.ts";
+} from "../../../services/billing/sources/house-fees/holders.ts";
 import {
   type Charge,
   computeCharges,
   newPlan,
   pricePeriod,
-} from "../../../services/billing/house-fees/plan.ts";
+} from "../../../services/billing/sources/house-fees/plan.ts";
 import type {
   BillableUnit,
   FeeInvoice,
-} from "../../../services/billing/house-fees/unit-history.ts";
+} from "../../../services/billing/sources/house-fees/unit-history.ts";
 
 const MARCH = { from: "2027-03-01", to: "2027-03-31" };
 const day = (number: number): string => `2027-03-${String(number).padStart(2, "0")}`;

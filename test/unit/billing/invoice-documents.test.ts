@@ -2,15 +2,15 @@
 import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
 import { buildIssuedInvoice, buildLine, NOW } from "#harness/invoice";
-import { newCreditNote } from "../../../services/billing/invoices/credit-note.ts";
+import { newCreditNote } from "../../../services/billing/documents/invoices/credit-note.ts";
 import {
   applyPayment,
   type InvoiceDoc,
   type Language,
   toIssuedInvoice,
-} from "../../../services/billing/invoices/model.ts";
-import { renderPdf } from "../../../services/billing/invoices/pdf/render.ts";
-import { isElectronic, ublOf } from "../../../services/billing/invoices/ubl.ts";
+} from "../../../services/billing/documents/invoices/model.ts";
+import { renderPdf } from "../../../services/billing/documents/invoices/pdf/render.ts";
+import { isElectronic, ublOf } from "../../../services/billing/documents/invoices/ubl.ts";
 import { findBrokenRules } from "../../support/en16931/rules.ts";
 
 const timeZone = "Europe/Berlin";

@@ -8,12 +8,12 @@ import { packList } from "#shared/workers/packed";
 import {
   applyPayment,
   type InvoiceDoc,
-} from "../../../services/billing/invoices/model.ts";
+} from "../../../services/billing/documents/invoices/model.ts";
 import {
   type InvoicePrintInput,
   renderLetters,
   renderPdf,
-} from "../../../services/billing/invoices/pdf/render.ts";
+} from "../../../services/billing/documents/invoices/pdf/render.ts";
 
 const jsQR = requirePackage<typeof import("jsqr").default>("jsqr");
 const timeZone = "Europe/Berlin";

@@ -5,18 +5,18 @@ import {
   applyPayment,
   refreshStatus,
   toIssuedInvoice,
-} from "../../../services/billing/invoices/model.ts";
-import { renderReminders } from "../../../services/billing/reminders/letter.ts";
+} from "../../../services/billing/documents/invoices/model.ts";
+import { renderReminders } from "../../../services/billing/features/reminders/letter.ts";
 import {
   computeNextReminder,
   type ReminderHistory,
-} from "../../../services/billing/reminders/next-reminder.ts";
-import { choosePayBy } from "../../../services/billing/reminders/pay-by.ts";
+} from "../../../services/billing/features/reminders/next-reminder.ts";
+import { choosePayBy } from "../../../services/billing/features/reminders/pay-by.ts";
 import {
   createPlanner,
   findWaitReason,
-} from "../../../services/billing/reminders/plan.ts";
-import { listPaidDebtIds } from "../../../services/billing/revisions/paid-by.ts";
+} from "../../../services/billing/features/reminders/plan.ts";
+import { listPaidDebtIds } from "../../../services/billing/features/revisions/paid-by.ts";
 import { textOfPdf } from "../../support/documents.ts";
 
 const ZONE = "Europe/Berlin";

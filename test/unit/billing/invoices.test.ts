@@ -3,13 +3,16 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { buildDraft, buildIssuedInvoice, buildLine, NOW } from "#harness/invoice";
 import type { Actor } from "#shared/actor";
-import { isIban, normalizeIban } from "../../../services/billing/basics/iban.ts";
+import {
+  isIban,
+  normalizeIban,
+} from "../../../services/billing/documents/basics/iban.ts";
 import {
   buildReference,
   extractReferences,
   isReference,
-} from "../../../services/billing/basics/reference.ts";
-import { newCreditNote } from "../../../services/billing/invoices/credit-note.ts";
+} from "../../../services/billing/documents/basics/reference.ts";
+import { newCreditNote } from "../../../services/billing/documents/invoices/credit-note.ts";
 import {
   applyCredit,
   applyPayment,
@@ -18,13 +21,13 @@ import {
   refreshStatus,
   toDiscardedDraft,
   toIssuedInvoice,
-} from "../../../services/billing/invoices/model.ts";
+} from "../../../services/billing/documents/invoices/model.ts";
 import {
   formatInvoiceNumber,
   numberToReference,
-} from "../../../services/billing/invoices/number.ts";
-import { getReminderFee } from "../../../services/billing/invoices/reminder-fee.ts";
-import { invoiceStates } from "../../../services/billing/invoices/states.ts";
+} from "../../../services/billing/documents/invoices/number.ts";
+import { getReminderFee } from "../../../services/billing/documents/invoices/reminder-fee.ts";
+import { invoiceStates } from "../../../services/billing/documents/invoices/states.ts";
 
 const DAY = 24 * 3_600_000;
 const later = (days: number) => new Date(NOW.getTime() + days * DAY);

@@ -1,18 +1,18 @@
 /** Tests invoices for marketplace jobs: seller, buyer, tax and partial refunds. */
 import { describe, expect, it } from "@jest/globals";
 import { buildContent, NOW } from "#harness/invoice";
-import {
-  buildInvoiceLines,
-  buildJobSale,
-} from "../../../services/billing/card-settlement/sale.ts";
+import { buildInvoiceEntry } from "../../../services/billing/books/issuing/entries.ts";
 import {
   applyPayment,
   newDraft,
   toIssuedInvoice,
-} from "../../../services/billing/invoices/model.ts";
-import { newSettings } from "../../../services/billing/invoices/settings.ts";
-import { isElectronic, ublOf } from "../../../services/billing/invoices/ubl.ts";
-import { buildInvoiceEntry } from "../../../services/billing/issuing/entries.ts";
+} from "../../../services/billing/documents/invoices/model.ts";
+import { newSettings } from "../../../services/billing/documents/invoices/settings.ts";
+import { isElectronic, ublOf } from "../../../services/billing/documents/invoices/ubl.ts";
+import {
+  buildInvoiceLines,
+  buildJobSale,
+} from "../../../services/billing/sources/card-settlement/sale.ts";
 import { findBrokenRules } from "../../support/en16931/rules.ts";
 
 const timeZone = "Europe/Berlin";

@@ -4,22 +4,22 @@ import fc from "fast-check";
 import { findCurrencyProblem, getCurrencyDigits } from "#shared/formats/currency";
 import { formatCurrency, toDecimalString } from "#shared/money";
 import {
-  computeShare,
-  MAX_AMOUNT,
-  splitByWeights,
-} from "../../../services/billing/basics/money.ts";
-import {
   providerClearing,
   receivable,
   revenue,
   tax,
-} from "../../../services/billing/ledger/accounts.ts";
+} from "../../../services/billing/books/ledger/accounts.ts";
 import {
   credit,
   debit,
   normalizeLines,
   UnbalancedEntryError,
-} from "../../../services/billing/ledger/postings.ts";
+} from "../../../services/billing/books/ledger/postings.ts";
+import {
+  computeShare,
+  MAX_AMOUNT,
+  splitByWeights,
+} from "../../../services/billing/documents/basics/money.ts";
 
 const amounts = fc.integer({ min: -MAX_AMOUNT, max: MAX_AMOUNT });
 const rates = fc.integer({ min: 0, max: 10_000 });

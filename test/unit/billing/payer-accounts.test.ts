@@ -4,23 +4,23 @@ import fc from "fast-check";
 import { newId } from "#backbone/basics";
 import { buildIssuedInvoice, buildLine, NOW } from "#harness/invoice";
 import { findAllocationFaults } from "#harness/payer-accounts";
-import type { TransferDoc } from "../../../services/billing/bank-files/model.ts";
-import { splitTransfer } from "../../../services/billing/bank-matching/matching.ts";
-import {
-  findMentions,
-  parseInvoiceNumbers,
-} from "../../../services/billing/bank-matching/mentions.ts";
-import { pickReturnedCredit } from "../../../services/billing/bank-matching/returns.ts";
-import { extractReferences } from "../../../services/billing/basics/reference.ts";
+import type { Payer } from "../../../services/billing/books/payers/account.ts";
+import { AccountBook, type Debt } from "../../../services/billing/books/payers/book.ts";
+import { findOrOpenAccount } from "../../../services/billing/books/payers/find.ts";
+import { newItem } from "../../../services/billing/books/payers/item.ts";
+import type { TransferDoc } from "../../../services/billing/documents/bank-files/model.ts";
+import { extractReferences } from "../../../services/billing/documents/basics/reference.ts";
 import {
   computeOutstanding,
   type InvoiceDoc,
-} from "../../../services/billing/invoices/model.ts";
-import { numberToReference } from "../../../services/billing/invoices/number.ts";
-import type { Payer } from "../../../services/billing/payers/account.ts";
-import { AccountBook, type Debt } from "../../../services/billing/payers/book.ts";
-import { findOrOpenAccount } from "../../../services/billing/payers/find.ts";
-import { newItem } from "../../../services/billing/payers/item.ts";
+} from "../../../services/billing/documents/invoices/model.ts";
+import { numberToReference } from "../../../services/billing/documents/invoices/number.ts";
+import { splitTransfer } from "../../../services/billing/sources/bank-matching/matching.ts";
+import {
+  findMentions,
+  parseInvoiceNumbers,
+} from "../../../services/billing/sources/bank-matching/mentions.ts";
+import { pickReturnedCredit } from "../../../services/billing/sources/bank-matching/returns.ts";
 
 describe("AccountBook", () => {
   const step = fc.record({

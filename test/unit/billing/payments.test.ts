@@ -10,20 +10,20 @@ import {
   hasFinalStatus,
   MAX_DECLINES,
   MAX_POLLS,
-} from "../../../services/billing/card-payments/decisions.ts";
+} from "../../../services/billing/documents/card-payments/decisions.ts";
 import {
   computeRefundableAmount,
   newPayment,
   type PaymentDoc,
-} from "../../../services/billing/card-payments/model.ts";
-import type { RemotePayment } from "../../../services/billing/card-payments/provider.ts";
-import { paymentStates } from "../../../services/billing/card-payments/states.ts";
+} from "../../../services/billing/documents/card-payments/model.ts";
+import type { RemotePayment } from "../../../services/billing/documents/card-payments/provider.ts";
+import { paymentStates } from "../../../services/billing/documents/card-payments/states.ts";
+import { findDifferences } from "../../../services/billing/features/ops/reconcile.ts";
 import {
   allocateLostAmount,
   listDisputeStatusChanges,
-} from "../../../services/billing/card-settlement/dispute.ts";
-import { newRefund } from "../../../services/billing/card-settlement/refund.ts";
-import { findDifferences } from "../../../services/billing/ops/reconcile.ts";
+} from "../../../services/billing/sources/card-settlement/dispute.ts";
+import { newRefund } from "../../../services/billing/sources/card-settlement/refund.ts";
 
 const MINUTE = 60_000;
 const now = new Date("2027-01-01T12:00:00Z");

@@ -1,10 +1,10 @@
 /** Tests the PDF statement of a marketplace provider's earnings. */
 import { describe, expect, it } from "@jest/globals";
-import type { EarningDoc } from "../../../services/billing/payouts/model.ts";
+import type { EarningDoc } from "../../../services/billing/sources/payouts/model.ts";
 import {
   computeTotals,
   renderStatement,
-} from "../../../services/billing/payouts/statement.ts";
+} from "../../../services/billing/sources/payouts/statement.ts";
 import { textOfPdf } from "../../support/documents.ts";
 
 const at = new Date("2027-03-01T09:00:00Z");

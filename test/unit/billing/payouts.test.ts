@@ -6,12 +6,12 @@ import {
   deductRefunds,
   type EarningDoc,
   type JobEvent,
-} from "../../../services/billing/payouts/model.ts";
+} from "../../../services/billing/sources/payouts/model.ts";
 import {
   newPayoutRun,
   type PayoutAccountDoc,
-} from "../../../services/billing/payouts/run.ts";
-import { renderSepaTransferFile } from "../../../services/billing/payouts/sepa-file.ts";
+} from "../../../services/billing/sources/payouts/run.ts";
+import { renderSepaTransferFile } from "../../../services/billing/sources/payouts/sepa-file.ts";
 import { codeOf } from "../../support/code-of.ts";
 
 const now = new Date("2027-03-01T09:00:00Z");

@@ -4,9 +4,9 @@ import {
   type Evidence,
   identifyPayer,
   type MatchResult,
-} from "../../../services/billing/bank-matching/evidence.ts";
-import { listPossibleNumbers } from "../../../services/billing/bank-matching/mentions.ts";
-import { PayerNames } from "../../../services/billing/bank-matching/payer-names.ts";
+} from "../../../services/billing/sources/bank-matching/evidence.ts";
+import { listPossibleNumbers } from "../../../services/billing/sources/bank-matching/mentions.ts";
+import { PayerNames } from "../../../services/billing/sources/bank-matching/payer-names.ts";
 
 const [ann, bob, both] = [["ann"], ["bob"], ["ann", "bob"]];
 const sure = { accountIds: ann, isSure: true };

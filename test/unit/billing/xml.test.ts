@@ -1,7 +1,7 @@
 /** Tests XML escaping for invoices and payout files by reading the output back with a strict parser. */
 import { expect, it } from "@jest/globals";
 import sax from "sax";
-import { buildXml } from "../../../services/billing/basics/xml.ts";
+import { buildXml } from "../../../services/billing/documents/basics/xml.ts";
 
 /**
  * Returns the texts and attribute values of a document.

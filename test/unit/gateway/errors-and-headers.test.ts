@@ -4,7 +4,7 @@ import { Errors } from "moleculer";
 import { MongoNetworkError } from "mongodb";
 import { InvalidInputError, NotFoundError, RateLimitedError } from "#backbone/basics";
 import { KeyInUseError } from "../../../mixins/idempotency/errors.ts";
-import { PaymentsOffError } from "../../../services/billing/card-payments/errors.ts";
+import { PaymentsOffError } from "../../../services/billing/documents/card-payments/errors.ts";
 import {
   getClientIp,
   parseBearerToken,

@@ -1,8 +1,8 @@
 /** Tests that the fault suite's ledger checker finds lost, duplicated and unexplained money. */
 import { describe, expect, it } from "@jest/globals";
 import { type Books, findBookFaults } from "#harness/books";
-import { newPayment } from "../../../services/billing/card-payments/model.ts";
-import { newRefund } from "../../../services/billing/card-settlement/refund.ts";
+import { newPayment } from "../../../services/billing/documents/card-payments/model.ts";
+import { newRefund } from "../../../services/billing/sources/card-settlement/refund.ts";
 
 const now = new Date("2027-01-01T12:00:00Z");
 const subject = { type: "booking" as const, id: "b" };

@@ -1,7 +1,7 @@
 /** Tests that the marketplace's consistency checker finds disagreements between jobs, reserved hours and money. */
 import { describe, expect, it } from "@jest/globals";
-import { newPayment } from "../../../services/billing/card-payments/model.ts";
-import { applyJobEventToEarning } from "../../../services/billing/payouts/model.ts";
+import { newPayment } from "../../../services/billing/documents/card-payments/model.ts";
+import { applyJobEventToEarning } from "../../../services/billing/sources/payouts/model.ts";
 import type { JobDoc } from "../../../services/marketplace/jobs/model.ts";
 import { type Deals, findDealErrors } from "../../proof/faults/lib/deals.ts";
 

@@ -2,15 +2,15 @@
  * Checks that the marketplace's jobs, reserved time slots and money agree with each other. Tests and fault runs use it.
  */
 import type { Db } from "mongodb";
-import type { PaymentDoc } from "../../../../services/billing/card-payments/model.ts";
-import { payments } from "../../../../services/billing/card-payments/repository.ts";
-import { payable } from "../../../../services/billing/ledger/accounts.ts";
+import { payable } from "../../../../services/billing/books/ledger/accounts.ts";
 import {
   POSTINGS,
   type PostingDoc,
-} from "../../../../services/billing/ledger/postings.ts";
-import type { EarningDoc } from "../../../../services/billing/payouts/model.ts";
-import { earnings } from "../../../../services/billing/payouts/repository.ts";
+} from "../../../../services/billing/books/ledger/postings.ts";
+import type { PaymentDoc } from "../../../../services/billing/documents/card-payments/model.ts";
+import { payments } from "../../../../services/billing/documents/card-payments/repository.ts";
+import type { EarningDoc } from "../../../../services/billing/sources/payouts/model.ts";
+import { earnings } from "../../../../services/billing/sources/payouts/repository.ts";
 import {
   CLAIMS,
   type ReservationDoc,

@@ -172,7 +172,7 @@ export const mutants: readonly Mutant[] = [
     what: "A refund is sent without reserving its amount in the payment.",
     edits: [
       {
-        file: "services/billing/card-settlement/refund.ts",
+        file: "services/billing/sources/card-settlement/refund.ts",
         find: "    refundedAmount: payment.refundedAmount + amount,",
         replace: "    refundedAmount: payment.refundedAmount,",
       },
@@ -184,7 +184,7 @@ export const mutants: readonly Mutant[] = [
     what: "A repeated webhook is treated as a new one.",
     edits: [
       {
-        file: "services/billing/card-payments/webhooks.ts",
+        file: "services/billing/documents/card-payments/webhooks.ts",
         // biome-ignore lint/suspicious/noTemplateCurlyInString: source text
         find: "const _id = `${provider}/${id}`;",
         // biome-ignore lint/suspicious/noTemplateCurlyInString: source text
@@ -198,12 +198,12 @@ export const mutants: readonly Mutant[] = [
     what: "An invoice's number is assigned outside the transaction that issues the invoice.",
     edits: [
       {
-        file: "services/billing/invoices/number.ts",
+        file: "services/billing/documents/invoices/number.ts",
         find: "counters(tx).findOneAndUpdate",
         replace: "counters(tx.db).findOneAndUpdate",
       },
       {
-        file: "services/billing/invoices/number.ts",
+        file: "services/billing/documents/invoices/number.ts",
         find: "{ upsert: true }",
         replace: '{ upsert: true, returnDocument: "after" }',
       },

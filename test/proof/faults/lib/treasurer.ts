@@ -6,13 +6,13 @@
 import type { Db } from "mongodb";
 import { CARD } from "#harness/paying";
 import type { ApiResponse, Body, Rest } from "#harness/product";
-import { plausibleYears } from "../../../../services/billing/basics/plausible-days.ts";
-import { invoices } from "../../../../services/billing/invoices/repository.ts";
-import { bank, cash } from "../../../../services/billing/ledger/accounts.ts";
+import { bank, cash } from "../../../../services/billing/books/ledger/accounts.ts";
 import {
   POSTINGS,
   type PostingDoc,
-} from "../../../../services/billing/ledger/postings.ts";
+} from "../../../../services/billing/books/ledger/postings.ts";
+import { plausibleYears } from "../../../../services/billing/documents/basics/plausible-days.ts";
+import { invoices } from "../../../../services/billing/documents/invoices/repository.ts";
 import type { BuildingFixture } from "./fixture.ts";
 import { SimulatedUser } from "./simulated-user.ts";
 

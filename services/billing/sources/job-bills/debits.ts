@@ -1,0 +1,44 @@
+/** Pure helpers for matching the debits of a building's bank account with its open job bills. */
+import { type Line, outgoing } from "../../books/ledger/accounts.ts";
+
+export const MATCH_BILLS_JOB_KIND = "pair-bills";
+
+/**
+ * Returns whether these ledger lines record money that has left the building's bank account, which is posted to the
+ * account `outgoing`. An unpaid bill's cost is posted there too, but its entry also has a line on a `payable:` account,
+ * so such entries are excluded.
+ */
+export const isBankDebit = (buildingId: string, lines: readonly Line[]): boolean =>
+  lines.some(({ account, amount }) => account === outgoing(buildingId) && amount > 0) &&
+  !lines.some(({ account }) => account.startsWith("payable:"));
+
+/**
+ * Builds the job that matches the building's open bills with its bank debits.
+ * @param key identifies the change that triggers the job, so that each change creates only one job
+ */
+export const buildMatchBillsJob = (buildingId: string, key: string) => ({
+  kind: MATCH_BILLS_JOB_KIND,
+  key,
+  data: { buildingId },
+});
+
+/**
+ * The maximum number of debits whose combinations are tried when looking for a sum, because each further debit doubles
+ * the number of combinations. Debits beyond this limit match only if they alone equal the amount.
+ */
+const MAX_COMBINED_DEBITS = 12;
+
+/**
+ * Returns whether any combination of the debits adds up to exactly `amount`. For example, debits of 30, 50 and 70 can
+ * make 100.
+ */
+export function hasSubsetWithSum(
+  debits: readonly { amount: number }[],
+  amount: number,
+): boolean {
+  const sums = new Set([0]);
+  for (const [index, debit] of debits.entries())
+    for (const sum of index < MAX_COMBINED_DEBITS ? [...sums] : [0])
+      sums.add(sum + debit.amount);
+  return sums.has(amount);
+}

@@ -1,0 +1,99 @@
+/** Settles a bill with the bank debits that a manager has chosen, or with a payment that is on no statement. */
+import type { Tx } from "#backbone";
+import type { DbOrTx } from "#shared/mongo/collection";
+import { toLocalDay } from "../../books/ledger/calendar.ts";
+import { readCalendar } from "../../books/ledger/periods.ts";
+import { postings } from "../../books/ledger/postings.ts";
+import type { TransferDoc } from "../../documents/bank-files/model.ts";
+import {
+  lockBankAccount,
+  statements,
+  transfers,
+} from "../../documents/bank-files/repository.ts";
+import { BillNotDebitedError, BillNotOpenError, BillPaymentDayError } from "./errors.ts";
+import type { BillDoc } from "./model.ts";
+import { jobBills } from "./repository.ts";
+import { settleBill } from "./settle.ts";
+
+/** Matches the bank debits that can have paid the bill. */
+export const buildCandidateFilter = ({ buildingId, currency, orderedOn }: BillDoc) => ({
+  buildingId,
+  status: "outgoing" as const,
+  currency,
+  day: { $gte: orderedOn },
+});
+
+/** Returns a function that tells how much of one of these debits has paid no bill yet. */
+export async function loadUnusedAmounts(
+  source: DbOrTx,
+  debits: readonly TransferDoc[],
+): Promise<(debit: TransferDoc) => number> {
+  const ids = { $in: debits.map(({ _id }) => _id) };
+  const lines = await postings(source).find({ "subject.id": ids }).toArray();
+  const paidBy = { $in: lines.map(({ entryId }) => entryId) };
+  const bills = await jobBills(source)
+    .find({ status: "paid", $or: [{ paidBy }, { "debits.transferId": ids }] })
+    .toArray();
+  const matchedEntryIds = new Set(bills.map((bill) => bill.paidBy));
+  const shares = bills.flatMap((bill) => bill.debits ?? []);
+  return ({ _id, amount }) =>
+    lines.some(
+      ({ subject, entryId }) => subject.id === _id && matchedEntryIds.has(entryId),
+    )
+      ? 0
+      : shares
+          .filter(({ transferId }) => transferId === _id)
+          .reduce((rest, share) => rest - share.amount, -amount);
+}
+
+/** Uses the debits in the order of their days, until they cover the bill. */
+async function settleWithDebits(
+  tx: Tx<"billing">,
+  bill: BillDoc,
+  transferIds: string[],
+): Promise<BillDoc> {
+  const filter = { ...buildCandidateFilter(bill), _id: { $in: transferIds } };
+  const chosenDebits = await transfers(tx)
+    .find(filter)
+    .sort({ day: 1, _id: 1 })
+    .toArray();
+  const getUnused = await loadUnusedAmounts(tx, chosenDebits);
+  const debits: NonNullable<BillDoc["debits"]> = [];
+  let [missing, lastDay] = [bill.amount, bill.orderedOn];
+  for (const debit of chosenDebits) {
+    const amount = Math.min(missing, getUnused(debit));
+    if (amount === 0) continue;
+    debits.push({ transferId: debit._id, amount });
+    missing -= amount;
+    lastDay = debit.day;
+  }
+  if (missing > 0 || chosenDebits.length < new Set(transferIds).size)
+    throw new BillNotDebitedError();
+  await transfers(tx).updateMany(filter, { $inc: { turns: 1 } });
+  return settleBill(tx, bill, { debits }, lastDay);
+}
+
+/**
+ * Settles a bill whose payment was not recognised automatically. A building without bank statements needs neither
+ * parameter, and its bill counts as paid today.
+ * @throws BillNotOpenError, BillNotDebitedError, BillPaymentDayError
+ */
+export async function settleManually(
+  tx: Tx<"billing">,
+  bill: BillDoc,
+  { transferIds, paidOn }: { transferIds?: string[]; paidOn?: string },
+): Promise<BillDoc> {
+  const { status, buildingId, orderedOn } = bill;
+  if (status !== "open") throw new BillNotOpenError(status);
+  if (transferIds && paidOn) throw new BillPaymentDayError();
+  if (transferIds) return settleWithDebits(tx, bill, transferIds);
+  await lockBankAccount(tx, buildingId);
+  const today = toLocalDay(tx.now, (await readCalendar(tx.db, buildingId)).timeZone);
+  const day = paidOn ?? today;
+  if (day < orderedOn || day > today) throw new BillPaymentDayError();
+  const mayBeOnStatement = paidOn
+    ? await transfers(tx).findOne({ buildingId, day: { $gte: paidOn } })
+    : await statements(tx).findOne({ buildingId, withdrawal: { $exists: false } });
+  if (mayBeOnStatement) throw new BillNotDebitedError();
+  return settleBill(tx, bill, { paidOn: day, paidAmount: bill.amount }, day);
+}

@@ -1,0 +1,254 @@
+/** Finds the payment of a job bill among the debits of the building's bank account, and settles or reopens the bill. */
+import type { Filter } from "mongodb";
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { DAY_MS, earlier } from "#backbone/basics";
+import { revise } from "#shared/revise";
+import { outgoing } from "../../books/ledger/accounts.ts";
+import {
+  credit,
+  type PostingDoc,
+  postEntry,
+  postings,
+} from "../../books/ledger/postings.ts";
+import { toReplaceOperation } from "../../books/payers/load.ts";
+import { sumAmounts } from "../../documents/bank-files/parsed-statement.ts";
+import { transfers } from "../../documents/bank-files/repository.ts";
+import { payoutAccounts } from "../payouts/repository.ts";
+import { buildMatchBillsJob, hasSubsetWithSum, MATCH_BILLS_JOB_KIND } from "./debits.ts";
+import { BillConfirmedError, BillNotPaidError } from "./errors.ts";
+import {
+  type BillDoc,
+  buildBillEntry,
+  buildSettlementEntry,
+  getUnpaidStatus,
+} from "./model.ts";
+import { jobBills, saveBill } from "./repository.ts";
+
+/**
+ * Builds the filter for the postings on the ledger account `outgoing` since the bill's job was ordered, without the
+ * costs of bills and the payouts by hand. That leaves the bank debits (positive) and the settlements of bills
+ * (negative), so their sum is the debited money that no bill has claimed yet.
+ */
+const buildDebitFilter = ({ buildingId, currency, orderedOn }: BillDoc) => ({
+  account: outgoing(buildingId),
+  currency,
+  day: { $gte: orderedOn },
+  cause: { $not: /^(job\.cost|payout)\// },
+});
+
+const sumUnmatchedDebits = async (tx: Tx<"billing">, bill: BillDoc): Promise<number> =>
+  sumAmounts(
+    await postings(tx)
+      .find(buildDebitFilter(bill), { projection: { amount: 1 } })
+      .toArray(),
+  );
+
+/** Tells the service provider that the price is lower by `amount`, and what they must pay back. */
+export function publishOverpayment(
+  tx: Tx<"billing">,
+  bill: BillDoc,
+  amount: number,
+): void {
+  const {
+    _id: jobId,
+    title,
+    providerUserId: userId,
+    buildingId,
+    currency,
+    overpaid = 0,
+  } = bill;
+  const payload = {
+    jobId,
+    title,
+    userId,
+    buildingId,
+    currency,
+    amount,
+    net: bill.amount,
+    overpaid,
+  };
+  tx.publish("earning.reduced", payload, { aggregateId: jobId });
+}
+
+export async function settleBill(
+  tx: Tx<"billing">,
+  bill: BillDoc,
+  payment: Pick<BillDoc, "paidBy" | "debits" | "paidOn" | "paidAmount" | "overpaid">,
+  day: string,
+): Promise<BillDoc> {
+  const after: BillDoc = revise(bill, tx.now, { status: "paid", ...payment });
+  await saveBill(tx, after);
+  await postEntry(tx, buildSettlementEntry(after, day));
+  if (payment.overpaid) publishOverpayment(tx, after, payment.overpaid);
+  return after;
+}
+
+/**
+ * Guesses whether undoing these bank debits has removed the payment of a bill that was settled manually in a release up
+ * to 1.9.0. Such a bill has no link to its debit. Returns true if some undone debits to one payee add up to the bill's
+ * amount, or if the remaining debits no longer cover all settled bills.
+ */
+async function hasLostPayment(
+  tx: Tx<"billing">,
+  bill: BillDoc,
+  withdrawnDebits: readonly PostingDoc[],
+): Promise<boolean> {
+  const candidates = withdrawnDebits.filter(
+    ({ day, at }) => day >= bill.orderedOn && at <= bill.updatedAt,
+  );
+  return (
+    [...Map.groupBy(candidates, ({ name }) => name).values()].some((payeeDebits) =>
+      hasSubsetWithSum(payeeDebits, bill.amount),
+    ) ||
+    (candidates.length > 0 && (await sumUnmatchedDebits(tx, bill)) < 0)
+  );
+}
+
+/**
+ * Reopens the bills that were paid by these bank transfers. Call it after the transfers' postings to the ledger account
+ * `outgoing` have been reversed.
+ */
+export async function reopenBills(
+  tx: Tx<"billing">,
+  buildingId: string,
+  transferIds: string[],
+): Promise<void> {
+  const debits = await postings(tx)
+    .find({
+      "subject.id": { $in: transferIds },
+      account: outgoing(buildingId),
+      amount: { $gt: 0 },
+    })
+    .toArray();
+  if (debits.length === 0) return;
+  const $or = [
+    { paidBy: { $in: debits.map(({ entryId }) => entryId) } },
+    { "debits.transferId": { $in: transferIds } },
+    {
+      paidBy: { $exists: false },
+      debits: { $exists: false },
+      paidOn: { $exists: false },
+    },
+  ];
+  const paidBills = await jobBills(tx)
+    .find({ buildingId, status: "paid", $or }, { sort: { paidBy: -1, updatedAt: -1 } })
+    .toArray();
+  const unmatchedDebits = debits.filter(
+    ({ entryId }) => !paidBills.some(({ paidBy }) => paidBy === entryId),
+  );
+  for (const bill of paidBills) {
+    if (bill.paidBy || bill.debits || (await hasLostPayment(tx, bill, unmatchedDebits)))
+      await reopen(tx, bill);
+  }
+}
+
+/**
+ * Reopens a paid bill at a manager's request. The bank debit that had settled the bill is remembered, so that it is not
+ * matched again.
+ * @throws BillNotPaidError if the bill is not paid
+ * @throws BillConfirmedError if a bank statement has confirmed the payment that a manager recorded
+ */
+export async function reopenManually(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
+  const { status, paidBy, notPaidBy = [] } = bill;
+  if (status !== "paid") throw new BillNotPaidError(status);
+  if (await transfers(tx).findOne({ confirms: { $in: [bill._id] } }))
+    throw new BillConfirmedError();
+  return reopen(tx, { ...bill, ...(paidBy && { notPaidBy: [...notPaidBy, paidBy] }) });
+}
+
+/** Reverses the payment of the bill, and any repayment or write-off of what was paid too much. */
+async function reopen(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
+  const { paidBy, debits, paidOn, paidAmount, overpaid, ...fields } = bill;
+  const { _id, buildingId, quoteId, version } = bill;
+  const after: BillDoc = {
+    ...fields,
+    status: getUnpaidStatus(bill),
+    version: version + 1,
+    updatedAt: tx.now,
+  };
+  await jobBills(tx).bulkWrite([toReplaceOperation(after)]);
+  const paymentPostings = await postings(tx)
+    .find(
+      { "subject.id": quoteId, cause: /^job\.(settled|reopened|repaid|written_off)\// },
+      { sort: { _id: 1 } },
+    )
+    .toArray();
+  const lines = paymentPostings.map(({ account, amount }) => credit(account, amount));
+  const settlement = paymentPostings.findLast(({ cause }) =>
+    cause.startsWith("job.settled/"),
+  );
+  await postEntry(tx, {
+    ...buildBillEntry(bill, `job.reopened/${_id}/${version}`, lines),
+    ...(settlement && { undoes: settlement.cause }),
+  });
+  await tx.schedule(buildMatchBillsJob(buildingId, `${_id}/reopened/${version}`));
+  return after;
+}
+
+/**
+ * Finds the bank debit that paid the bill. Besides the amount, the debit must have the bill's reference or the service
+ * provider's IBAN. Otherwise an unrelated debit of the same amount would settle the bill, and the provider would stay
+ * unpaid. A debit with the reference may also have the agreed price, because it may be older than a decision that has
+ * reduced the bill.
+ */
+async function findMatchingDebit(
+  tx: Tx<"billing">,
+  bill: BillDoc,
+): Promise<PostingDoc | undefined> {
+  const debits = await postings(tx)
+    .find(
+      {
+        ...buildDebitFilter(bill),
+        amount: { $in: [bill.amount, bill.price ?? bill.amount] },
+        entryId: { $nin: bill.notPaidBy ?? [] },
+      },
+      { sort: { _id: 1 } },
+    )
+    .toArray();
+  if (debits.length === 0) return undefined;
+  const payee = await payoutAccounts(tx).findOne({ _id: bill.providerUserId ?? "" });
+  for (const debit of debits) {
+    const transfer = await transfers(tx).findOne({ _id: debit.subject.id });
+    if (transfer?.status !== "outgoing") continue;
+    const text = transfer.text.replace(/\s/g, "").toUpperCase();
+    // If the transfer's text contains any job's reference, only that reference decides. The IBAN is compared only for a
+    // transfer without a reference.
+    const isForThisBill = /JOB[0-9A-F]{8}/.test(text)
+      ? text.includes(bill.reference)
+      : debit.amount === bill.amount && payee !== null && transfer.iban === payee.iban;
+    const $or = [{ paidBy: debit.entryId }, { "debits.transferId": transfer._id }];
+    if (isForThisBill && !(await jobBills(tx).findOne({ $or }))) return debit;
+  }
+  return undefined;
+}
+
+/** For how long the payment of a bill that is not owed is still looked for. */
+const VOID_MATCH_DAYS = 365;
+
+/**
+ * The background job that settles a building's unpaid bills for which a matching bank debit exists. It runs whenever a
+ * bill gets its amount and whenever a debit is imported, so the order of the two doesn't matter.
+ */
+export const matchBillsJob: JobKind<"billing", { buildingId: string }> = {
+  kind: MATCH_BILLS_JOB_KIND,
+  run:
+    async ({ data: { buildingId } }): Promise<Settle<"billing">> =>
+    async (tx) => {
+      const $or: Filter<BillDoc>[] = [
+        { status: "open" },
+        { status: "ordered", amount: { $gt: 0 } },
+        { status: "void", updatedAt: { $gt: earlier(tx.now, VOID_MATCH_DAYS * DAY_MS) } },
+      ];
+      const unpaidBills = await jobBills(tx)
+        .find({ buildingId, $or }, { sort: { _id: 1 } })
+        .toArray();
+      for (const bill of unpaidBills) {
+        const debit = await findMatchingDebit(tx, bill);
+        if (!debit) continue;
+        await transfers(tx).updateOne({ _id: debit.subject.id }, { $inc: { turns: 1 } });
+        const payment = { paidBy: debit.entryId, overpaid: debit.amount - bill.amount };
+        await settleBill(tx, bill, payment, debit.day);
+      }
+    },
+  ...untilDone,
+};
