@@ -109,9 +109,7 @@ describe("Overview streams", () => {
 
   it("a stream stays open while the iam service is down, but ends when the token expires", async () => {
     const { line, authorize } = openStream();
-    authorize.mockImplementation(() =>
-      Promise.reject(new UnavailableError("Away.")),
-    );
+    authorize.mockImplementation(() => Promise.reject(new UnavailableError("Away.")));
     await advanceTime(119_000);
     expect(line.writableEnded).toBe(false);
     await advanceTime(1_000);
@@ -121,9 +119,7 @@ describe("Overview streams", () => {
   it("a stream ends within a minute after the user loses the required role, even if no event announces it", async () => {
     const { line, authorize } = openStream();
     await advanceTime(1_000);
-    authorize.mockImplementation(() =>
-      Promise.reject(new ForbiddenError("No role.")),
-    );
+    authorize.mockImplementation(() => Promise.reject(new ForbiddenError("No role.")));
     await advanceTime(60_000);
     expect(line.text).toContain("signed_out");
   });
