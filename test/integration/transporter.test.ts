@@ -1,4 +1,4 @@
-/** Tests the AMQP transporter when nodes join, leave and reconnect, also next to nodes of earlier releases. */
+/** Tests the AMQP transporter when nodes join, leave and reconnect. */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, ServiceBroker } from "moleculer";
@@ -19,8 +19,8 @@ const { rabbitmq_version } = await callManagementApi("GET", "/api/overview");
 
 const createTransporter = (url = vhost.amqpUrl): AtMostOnceTransporter =>
   new AtMostOnceTransporter({ url: [url], socketOptions: {} });
-/** The transporter settings of earlier releases. RabbitMQ 4 rejects their queues unless they are durable. */
-const earlierTransporter = () => ({
+/** Moleculer's own transporter, whose queues have other options. RabbitMQ 4 rejects them unless they are durable. */
+const plainTransporter = () => ({
   type: "AMQP",
   options: {
     url: vhost.amqpUrl,
@@ -175,18 +175,18 @@ describe("AMQP transporter", () => {
     );
   });
 
-  it("works with nodes of earlier releases, and takes over their node ids in a rolling update", async () => {
+  it("works with nodes that use Moleculer's own transporter, and takes over a node's id once it has stopped", async () => {
     const namespace = createUniquePrefix();
-    const [earlier, replaced] = await Promise.all([
-      start(namespace, "a", earlierTransporter()),
-      start(namespace, "b", earlierTransporter()),
+    const [plain, replaced] = await Promise.all([
+      start(namespace, "a", plainTransporter()),
+      start(namespace, "b", plainTransporter()),
     ]);
     const transporter = createTransporter();
     const starting = start(namespace, "b", transporter, "updated");
     await waitFor(() => transporter.waitsForQueues, { message: "the wait" });
-    expect(await callName(earlier, "b")).toBe("b");
+    expect(await callName(plain, "b")).toBe("b");
     await replaced.stop();
     expect(await callName(await starting, "a")).toBe("a");
-    expect(await callName(earlier, "b")).toBe("updated");
+    expect(await callName(plain, "b")).toBe("updated");
   });
 });

@@ -52,7 +52,7 @@ describe("SupervisedProcess", () => {
   });
 
   it("a restart waits until it is allowed", async () => {
-    mock.method(console, "log", () => {});
+    jest.spyOn(console, "log").mockImplementation(() => {});
     const steps: string[] = [];
     const supervised = new SupervisedProcess({
       name: "it",
