@@ -12,6 +12,7 @@ import {
   MongoServerError,
   type Timestamp,
 } from "mongodb";
+import { messageOfError } from "#backbone/support";
 import { assertNoUnfinishedRestore } from "#shared/mongo/unfinished-restore";
 import { makeFolder } from "../system/make-folder.ts";
 import { formatElapsed, StartError, say, warn } from "../terminal/say.ts";
@@ -87,7 +88,7 @@ export async function takeBackup(options: BackupOptions): Promise<Backup> {
         if (attempt === MAX_ATTEMPTS || !isCollectionChange(error))
           throw toUserError(error, backupsDir, historyWindow);
         warn(
-          `collections have changed during the backup (${getErrorMessage(error)}); starting again`,
+          `collections have changed during the backup (${messageOfError(error)}); starting again`,
         );
         await delay(RETRY_DELAY_MS);
       }
@@ -96,9 +97,6 @@ export async function takeBackup(options: BackupOptions): Promise<Backup> {
     await historyWindow.close();
   }
 }
-
-const getErrorMessage = (error: unknown): string =>
-  error instanceof Error ? error.message : String(error);
 
 const isCollectionChange = (error: unknown): boolean =>
   error instanceof CollectionsGoneError ||

@@ -6,6 +6,7 @@
 import { withTimeout } from "#backbone/basics";
 import { needsConsumer, type Problem, type QueueDepth } from "#backbone/operations";
 import { formatAge, formatFields } from "#backbone/repl";
+import { messageOfError } from "#backbone/support";
 import { replCommand } from "./command.ts";
 
 /** How long each check waits for its response, in milliseconds. */
@@ -168,7 +169,7 @@ async function runCheck<T>(
     return {
       what: checkName,
       state: "away",
-      detail: `${error instanceof Error ? error.message : String(error)}${lastResultText}`,
+      detail: `${messageOfError(error)}${lastResultText}`,
     };
   }
 }

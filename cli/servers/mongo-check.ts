@@ -6,6 +6,7 @@ import {
   explainTlsError,
   isAuthFailure,
   MONGO_TLS,
+  messageOfError,
 } from "#backbone/support";
 import { StartError, warn, warnOnce } from "../terminal/say.ts";
 import { findPatch, LATEST } from "./versions.ts";
@@ -154,7 +155,4 @@ async function assertNotStandalone(url: string, name: string): Promise<void> {
 }
 
 const formatShortReason = (error: unknown): string =>
-  (error instanceof Error ? (error.message.split("\n")[0] ?? "") : String(error)).slice(
-    0,
-    120,
-  );
+  (messageOfError(error).split("\n")[0] ?? "").slice(0, 120);

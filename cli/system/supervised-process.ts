@@ -1,5 +1,7 @@
 /** Keeps a child process running. When it exits, its last log lines are printed and it is restarted with back-off. */
+
 import type { ChildProcess } from "node:child_process";
+import { messageOfError } from "#backbone/support";
 import { formatElapsed, say, warn } from "../terminal/say.ts";
 import { isAlive, readLastLines, stopProcess } from "./processes.ts";
 
@@ -102,7 +104,7 @@ export class SupervisedProcess {
     try {
       return this.start();
     } catch (error) {
-      this.#scheduleRestart(error instanceof Error ? error.message : String(error));
+      this.#scheduleRestart(messageOfError(error));
       return undefined;
     }
   }

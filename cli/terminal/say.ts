@@ -3,7 +3,7 @@
  * instead of a stack trace.
  */
 import { getField } from "#backbone/basics";
-import { formatRepeatCount, Repeats } from "#backbone/support";
+import { formatRepeatCount, messageOfError, Repeats } from "#backbone/support";
 
 const repeats = new Repeats();
 
@@ -36,7 +36,7 @@ export function describeFailure(error: unknown): string {
   const path = getField(error, "path");
   if (getField(error, "code") === "EACCES" && path)
     return `This user has no access to ${path}; remedy: run this as the service's own user, and give that user any files that root has made or copied (chown -R).`;
-  return error instanceof Error ? error.message : String(error);
+  return messageOfError(error);
 }
 
 /** Runs a command's main function. If it fails, prints the error as one line and exits with code 1. */

@@ -2,6 +2,7 @@
  * Classifies errors, for example as outages or as mistakes in the data. It uses an error's origin, class and code. It
  * reads the message only for one code of MongoDB Atlas, which has many meanings.
  */
+import { types } from "node:util";
 import { Errors } from "moleculer";
 import {
   MongoAPIError,
@@ -261,10 +262,13 @@ export function getErrorCode(error: unknown): string {
  */
 export function messageOfError(error: unknown): string {
   try {
+    // In Jest, Node's own errors are no instances of `Error`.
+    if (!(error instanceof Error || types.isNativeError(error))) return String(error);
+    const errors = getField(error, "errors");
     // If all addresses of a name fail, such as both of `localhost`, Node's error has no message but a list of errors.
-    if (error instanceof AggregateError && !error.message)
-      return error.errors.map(messageOfError).join("; ");
-    return String(error instanceof Error ? error.message : error);
+    if (Array.isArray(errors) && !error.message)
+      return errors.map(messageOfError).join("; ");
+    return String(error.message);
   } catch {
     return "";
   }
