@@ -14,7 +14,6 @@ import {
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { ROOT } from "#harness/root";
-import { buildLibrary } from "../../../../scripts/build/library.ts";
 
 export const CHANNELS_PACKAGE = "@moleculer/channels@0.1.8";
 /**
@@ -83,6 +82,8 @@ async function install(folder: string, checkout: string): Promise<string> {
   for (const stalePath of ["staged", "package-lock.json", "node_modules/@residents"])
     rmSync(join(folder, stalePath), { recursive: true, force: true });
   mkdirSync(stagingDir, { recursive: true });
+  // Each checkout builds its own library, because only its script knows where the files are.
+  const { buildLibrary } = await import(join(checkout, "scripts/build/library.ts"));
   await buildLibrary(checkout, join(stagingDir, "dist"));
   cpSync(join(checkout, "mixins", "package.json"), join(stagingDir, "package.json"));
   const { stdout: tarball } = await npm(stagingDir, "pack", "--silent");
