@@ -1,7 +1,7 @@
 /** Creates the contents of the `.env` file for a new installation. */
 import { randomBytes } from "node:crypto";
 import { parseEnv } from "node:util";
-import webPush from "web-push";
+import { generateVAPIDKeys } from "web-push";
 import { canonicalEmail } from "#shared/formats/email";
 import { generatePassword } from "../installation/secrets.ts";
 import { findFreePort } from "../system/ports.ts";
@@ -15,7 +15,7 @@ export async function createSettings(
   const url = await getAnswer("url", options, ask);
   const admin = canonicalEmail(await getAnswer("admin", options, ask));
   const smtp = await getAnswer("smtp", options, ask);
-  const vapidKeys = webPush.generateVAPIDKeys();
+  const vapidKeys = generateVAPIDKeys();
   return {
     NODE_ENV: "production",
     PUBLIC_URL: new URL(url).origin,

@@ -18,8 +18,7 @@ export interface MongoServerInfo {
 }
 
 export type Assessment =
-  | { ok: true; warning?: string }
-  | { ok: false; reason: string; remedy: string };
+  { ok: true; warning?: string } | { ok: false; reason: string; remedy: string };
 
 /**
  * Decides whether Residents can use a server. It must be MongoDB 6.0 or later, and a replica set or sharded cluster,

@@ -27,9 +27,7 @@ export const countMaxAttempts = (delays: readonly number[]): number => 2 + delay
 export const MAX_ATTEMPTS = countMaxAttempts(RETRY_DELAYS_S);
 
 export type NextStep =
-  | { kind: "again" }
-  | { kind: "delay"; seconds: number }
-  | { kind: "dead-letter" };
+  { kind: "again" } | { kind: "delay"; seconds: number } | { kind: "dead-letter" };
 
 /**
  * Returns whether an event may keep waiting for an unavailable service without using up attempts. The limit is one day,

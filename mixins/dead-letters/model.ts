@@ -34,8 +34,7 @@ export function nextStatus(status: DeadLetterStatus, verb: Verb): DeadLetterStat
 }
 
 export type ValidationResult =
-  | { ok: true; code: null; message: null }
-  | { ok: false; code: string; message: string };
+  { ok: true; code: null; message: null } | { ok: false; code: string; message: string };
 
 export interface ReplayConditions {
   /** The result of validating the dead letter's body against the event's contract. */

@@ -3,12 +3,7 @@ import { extractWords, toTicketNumberWord } from "#shared/text/words";
 import { type Audience, computeShelf } from "./shelves.ts";
 
 export type DocumentType =
-  | "ticket"
-  | "post"
-  | "resource"
-  | "provider"
-  | "listing"
-  | "document";
+  "ticket" | "post" | "resource" | "provider" | "listing" | "document";
 
 /** The number of reviews and their average rating. The average is null if there are no reviews. */
 export interface Rating {

@@ -120,9 +120,7 @@ const ACCESS_EVENTS = [
 ] as const;
 type AccessEvent = (typeof ACCESS_EVENTS)[number];
 export type StreamedEventName =
-  | keyof typeof CHANGE_MAPPERS
-  | AccessEvent
-  | "notification.sent";
+  keyof typeof CHANGE_MAPPERS | AccessEvent | "notification.sent";
 
 type StreamedEvent = Pick<
   IncomingEvent<StreamedEventName>,

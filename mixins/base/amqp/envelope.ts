@@ -82,8 +82,7 @@ export interface Refusal {
 }
 
 export type DecodeResult =
-  | { ok: true; event: IncomingEvent }
-  | { ok: false; refusal: Refusal };
+  { ok: true; event: IncomingEvent } | { ok: false; refusal: Refusal };
 
 const buildRefusal = (
   code: RefusalCode,

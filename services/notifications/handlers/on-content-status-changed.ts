@@ -9,9 +9,7 @@ import type { ContentStatus } from "../templates/templates.ts";
 import { applyContentStatus, type ContentDoc } from "../withdrawal/hidden-content.ts";
 
 type StatusEventName =
-  | "post.status_changed"
-  | "comment.status_changed"
-  | "message.status_changed";
+  "post.status_changed" | "comment.status_changed" | "message.status_changed";
 interface StatusChange {
   content: Pick<ContentDoc, "_id" | "type">;
   /** The notification that tells the author of the new status. */

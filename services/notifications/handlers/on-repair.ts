@@ -18,9 +18,7 @@ import { askForDecision, isImpartial, type onJob } from "./on-job.ts";
 
 type JobStatusEvent = IncomingEvent<"job.status_changed">;
 type VisitEvent =
-  | JobStatusEvent
-  | IncomingEvent<"job.booked">
-  | IncomingEvent<"job.moved">;
+  JobStatusEvent | IncomingEvent<"job.booked"> | IncomingEvent<"job.moved">;
 type JobHandler<E> = (event: E, tx: Tx<"notifications">, call: Call) => Promise<void>;
 
 /**

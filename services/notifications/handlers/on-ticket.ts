@@ -33,8 +33,7 @@ const describeTicket = ({
 });
 
 type OverdueEvent =
-  | IncomingEvent<"ticket.sla_breached">
-  | IncomingEvent<"ticket.escalated">;
+  IncomingEvent<"ticket.sla_breached"> | IncomingEvent<"ticket.escalated">;
 
 async function notifyOfOverdueTicket(
   tx: Tx<"notifications">,

@@ -1,7 +1,7 @@
 /** Sends a stored file, or the byte range of it that the client has requested (RFC 9110, section 14). */
 import { Readable } from "node:stream";
 import type { Db } from "mongodb";
-import rangeParser from "range-parser";
+import { parse } from "range-parser";
 import type { FileInfo, FilePart } from "#shared/domain/implement";
 import { RangeUnsatisfiableError } from "./errors.ts";
 import { type FileMetadata, openFile, toThumbnailId } from "./file.ts";
@@ -77,6 +77,9 @@ export async function serveFile(
   return stream as never;
 }
 
+/** The code with which range-parser reports a well-formed range outside the file. */
+const UNSATISFIABLE = 2;
+
 /**
  * Parses a `Range` header with a single byte range. Returns undefined if the header is absent or malformed or has several
  * ranges, so that the whole file is sent.
@@ -87,10 +90,8 @@ export function parseRange(
   bytes: number,
 ): FilePart | undefined {
   if (!range?.startsWith("bytes=")) return undefined;
-  const parts = rangeParser(bytes, range);
-  // range-parser rejects a request for more final bytes than the file has, which RFC 9110 answers with the whole file.
-  if (parts === -1 && !/^bytes=-[1-9]/.test(range))
-    throw new RangeUnsatisfiableError(bytes);
-  const [part, secondPart] = Array.isArray(parts) ? parts : [];
+  const { code, ranges } = parse(bytes, range);
+  const [part, secondPart] = ranges;
+  if (!part && code === UNSATISFIABLE) throw new RangeUnsatisfiableError(bytes);
   return part && !secondPart ? { start: part.start, end: part.end + 1 } : undefined;
 }

@@ -2,7 +2,7 @@
  * Unpacks the XML files (called parts) inside an .xlsx archive and streams them through a SAX parser, within size
  * limits.
  */
-import sax from "sax";
+import sax, { type SAXParser } from "sax";
 import { openZip } from "../files/zip.ts";
 import { TooMuchWorkError } from "../workers/errors.ts";
 import { TABLE_LIMITS } from "./limits.ts";
@@ -55,7 +55,7 @@ export async function openWorkbookArchive(bytes: Buffer): Promise<ScanPart> {
  * Creates a SAX parser that calls the handlers. sax doesn't expand entities that a document declares, so it is safe
  * from entity expansion attacks.
  */
-function createParser({ open, close }: XmlHandlers): sax.SAXParser {
+function createParser({ open, close }: XmlHandlers): SAXParser {
   const parser = sax.parser(true);
   let text = "";
   parser.onerror = (error) => {

@@ -1,7 +1,7 @@
 /** Tests the Twilio and Web Push adapters against local mocks: what they send, and how they classify each response. */
 
 import { beforeEach, describe, expect, it } from "@jest/globals";
-import webPush from "web-push";
+import { generateVAPIDKeys } from "web-push";
 import { newId } from "#backbone/basics";
 import type { Message } from "../../../services/notifications/channels/channel.ts";
 import {
@@ -138,7 +138,7 @@ describe("SMS through Twilio", () => {
   });
 });
 
-const vapid = webPush.generateVAPIDKeys();
+const vapid = generateVAPIDKeys();
 
 const pushPeer = await setUp(async (defer) => {
   const pushPeer = await PushPeer.start(vapid.publicKey);
@@ -221,7 +221,7 @@ describe("Web Push", () => {
   it("treats the rejection of wrong VAPID keys as an outage", async () => {
     const browser = pushPeer.subscribe();
     await expect(
-      sender(webPush.generateVAPIDKeys()).send(buildPushMessage(browser)),
+      sender(generateVAPIDKeys()).send(buildPushMessage(browser)),
     ).rejects.toBeInstanceOf(ChannelUnavailableError);
     expect(browser.received).toEqual([]);
   });

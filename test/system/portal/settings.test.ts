@@ -2,13 +2,13 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "@jest/globals";
 import { generate } from "otplib";
-import webPush from "web-push";
+import { generateVAPIDKeys } from "web-push";
 import { PNG } from "#harness/product";
 import { waitFor } from "#harness/waits";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 
-const vapid = webPush.generateVAPIDKeys();
+const vapid = generateVAPIDKeys();
 const { rest, admin, manager, buildingId, unitId, open, logIn } = await setUpPortal({
   VAPID_PUBLIC_KEY: vapid.publicKey,
   VAPID_PRIVATE_KEY: vapid.privateKey,
@@ -216,7 +216,7 @@ describeInChromium("documents, search and settings", () => {
       eventTypes: ["ticket.assigned"],
     };
     await rest.ok(201, rest.as(manager).post("/webhook-endpoints", colleagues));
-    const keys = { p256dh: webPush.generateVAPIDKeys().publicKey, auth: "A".repeat(22) };
+    const keys = { p256dh: generateVAPIDKeys().publicKey, auth: "A".repeat(22) };
     await rest.ok(
       201,
       as.post("/push-subscriptions", { endpoint: `${rest.url}/push/gil`, keys }),
@@ -254,7 +254,7 @@ describeInChromium("documents, search and settings", () => {
 
   it("push is turned on again at the login after logging out everywhere, but not for the browser's next user", async () => {
     const [hana, ivo] = [await newResident("Hana"), await newResident("Ivo")];
-    const keys = { p256dh: webPush.generateVAPIDKeys().publicKey, auth: "A".repeat(22) };
+    const keys = { p256dh: generateVAPIDKeys().publicKey, auth: "A".repeat(22) };
     const page = await logIn(hana, "/app/settings/notifications", {
       permissions: ["notifications"],
     });
@@ -304,7 +304,7 @@ describeInChromium("documents, search and settings", () => {
 
   it("the portal renews a push subscription that was created for a different server key", async () => {
     const dora = await newResident("Dora");
-    const keys = { p256dh: webPush.generateVAPIDKeys().publicKey, auth: "A".repeat(22) };
+    const keys = { p256dh: generateVAPIDKeys().publicKey, auth: "A".repeat(22) };
     const [old, fresh] = ["old", "new"].map((name) => ({
       endpoint: `${rest.url}/push/${name}`,
       keys,
@@ -347,7 +347,7 @@ describeInChromium("documents, search and settings", () => {
   });
 
   it("a subscription whose server key the browser doesn't report is replaced only once", async () => {
-    const keys = { p256dh: webPush.generateVAPIDKeys().publicKey, auth: "A".repeat(22) };
+    const keys = { p256dh: generateVAPIDKeys().publicKey, auth: "A".repeat(22) };
     const [fay, json] = [
       await newResident("Fay"),
       { endpoint: `${rest.url}/push/fay`, keys },

@@ -27,18 +27,18 @@ describe("Range header", () => {
     ["bytes=0-9", { start: 0, end: 10 }],
     ["bytes=90-", { start: 90, end: 100 }],
     ["bytes=-10", { start: 90, end: 100 }],
-    ["bytes=-1000", undefined],
+    ["bytes=-1000", { start: 0, end: 100 }],
     ["bytes=90-1000", { start: 90, end: 100 }],
     [undefined, undefined],
     ["bytes=0-1,5-6", undefined],
     ["lines=1-2", undefined],
     ["bytes=-", undefined],
+    ["bytes=9-1", undefined],
   ])("parses or ignores the range %s for a file of 100 bytes", (range, expected) =>
     expect(parseRange(range, 100)).toEqual(expected),
   );
 
   it("rejects a range that contains no byte of the file", () => {
-    expect(codeOf(() => parseRange("bytes=9-1", 100))).toBe("RANGE_NOT_SATISFIABLE");
     expect(codeOf(() => parseRange("bytes=100-", 100))).toBe("RANGE_NOT_SATISFIABLE");
     expect(codeOf(() => parseRange("bytes=-0", 100))).toBe("RANGE_NOT_SATISFIABLE");
   });

@@ -4,7 +4,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import webPush from "web-push";
+import { generateVAPIDKeys } from "web-push";
 import { withHeartbeat } from "#backbone/operations";
 import {
   AMQP_TLS,
@@ -166,7 +166,7 @@ describe("validation of keys", () => {
   const pem = (key: KeyObject) =>
     Buffer.from(key.export({ format: "pem", type: "pkcs8" })).toString("base64");
   const createVapidPair = (): Record<string, string> => {
-    const { publicKey, privateKey } = webPush.generateVAPIDKeys();
+    const { publicKey, privateKey } = generateVAPIDKeys();
     return { VAPID_PUBLIC_KEY: publicKey, VAPID_PRIVATE_KEY: privateKey };
   };
   it("rejects an invalid JWT key, VAPID pair or Stripe webhook secret at startup", () => {

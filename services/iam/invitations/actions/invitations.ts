@@ -16,8 +16,7 @@ import {
 import { buildInvitationToken, readInvitationToken } from "../token.ts";
 
 type Context =
-  | ActionContext<"iam.showInvitation">
-  | ActionContext<"iam.acceptInvitation">;
+  ActionContext<"iam.showInvitation"> | ActionContext<"iam.acceptInvitation">;
 
 /**
  * Loads the invitation that the request's token refers to, and the verified account (if any) with the invited address.

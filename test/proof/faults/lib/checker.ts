@@ -76,17 +76,7 @@ export interface Snapshot {
 
 export type FindingKind = "lost" | "doubled" | "phantom" | "pending" | "broken";
 export type Invariant =
-  | "I1"
-  | "I2"
-  | "I3"
-  | "I4"
-  | "I5"
-  | "I6"
-  | "I7"
-  | "I8"
-  | "I9"
-  | "I10"
-  | "L1";
+  "I1" | "I2" | "I3" | "I4" | "I5" | "I6" | "I7" | "I8" | "I9" | "I10" | "L1";
 
 export interface Finding {
   kind: FindingKind;
