@@ -4,42 +4,25 @@
  * the change, and is empty if only behaviour has changed.
  */
 export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
-  // The library
-  'The library has one behaviour, that of `defaults: "1.8"`': [
+  "The library has one behaviour": [
     `type BackboneOptions: Type '"1.7"' is not assignable to type '"1.8"'.`,
   ],
-  "A transaction does not run again on changed input": [],
-  "The library's warnings of a wrong result are errors": [],
-  "`later.insertOne` sets `_id` at the call": [],
-  "Callers without a user id don't share a response": [],
-  "The library exports only what its manual shows": [
+  "Leftovers are gone": [
     "route POST /api/v1/ops/pauses: gives /200/application/json/unableNodes: it was removed",
     "action ops.pause: gives /unableNodes: it was removed",
     "route POST /api/v1/ai/questions: gives /200/application/json/suggestion: it was removed",
     "action ai.ask: gives /suggestion: it was removed",
   ],
-  // Accounts
-  "Only the mail's reader sets a password or confirms an address": [
-    "error EMAIL_NOT_VERIFIED: it was removed",
-  ],
-  // Tickets
-  "Only staff take a danger off the desk": [],
-  "Access to a ticket ends with its reason": [],
-  "An incident can't be expected to end in the past": [],
-  // Residents and codes
-  "A retired building has no staff or providers": [],
-  "A unit's code only makes a claim after a move-out or a sale": [],
-  // Sales and imports of people
+  "Late and excess writes are rejected": [],
+  "Only a mail's reader sets a password": ["error EMAIL_NOT_VERIFIED: it was removed"],
+  "A unit's code only makes a claim": [],
   "A possible sale is a question": [
     "route PATCH /api/v1/contacts/{id}: gives /200/application/json/warnings: it was removed",
     "action residency.updateContact: gives /warnings: it was removed",
   ],
-  "An import leaves out people who have left": [],
-  // Jobs
-  "A dispute is decided once, and holds back its bill": [],
-  "Marking a bill as paid names its payment": [],
-  // Invoices and refunds
-  "A refund asks before it does something unexpected": [],
+  "Access ends with its reason": [],
+  "Only staff take a danger off the desk": [],
+  "A dispute is decided once": [],
   "Billing asks instead of guessing": [
     "route GET /api/v1/buildings/{id}/fee-corrections: takes /query usedNoteIds: it was removed",
     "route GET /api/v1/buildings/{id}/fee-corrections: takes /query keptNoteIds: it was removed",
@@ -58,13 +41,10 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
     "action billing.correctFees: gives /corrections/*/setOff: it was removed",
     "action billing.correctFees: gives /corrections/*/creditNotes: it was removed",
   ],
-  // Rooms and posts
-  "Two more rules for bookings": [],
-  "A post to units also reaches the `roles` of its audience": [],
-  // Overload
-  "Late and excess writes are rejected": [],
-  // Files and commands
+  "A doubtful refund gets 409": [],
   "Imports ask instead of guessing": [],
+  "Three wrong times are rejected": [],
+  "A post to units also reaches its `roles`": [],
 };
 
 /** Returns the lines of a comparison that belong to no intended break. */
