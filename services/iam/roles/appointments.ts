@@ -65,9 +65,12 @@ export async function dismiss(
   if (role === "manager" && buildingId !== null)
     await endDeputies(tx, deps, userId, buildingId, actorId);
   if (!user) return false;
-  // Deletes the user's open invitation to the building if it is for the revoked role, or for staff or provider. An
-  // invitation to become a manager is kept when a lower role is revoked, because an administrator has sent it.
-  await deleteInvitationsToUser(tx, userId, buildingId, [role, ...WORKER_ROLES]);
+  // An administrator's invitation to become a manager is kept only while the user has another role in the building.
+  const isStaying = user.roles.some((other) => other.buildingId === buildingId);
+  await deleteInvitationsToUser(tx, userId, buildingId, [
+    isStaying ? role : "manager",
+    ...WORKER_ROLES,
+  ]);
   if (isAdminGrant(grant)) {
     await checkAdminRemains(tx);
     await endDeputiesOfFormerAdmin(tx, deps, user, actorId);

@@ -360,6 +360,22 @@ describe("invitations for the manager role", () => {
     await rest.ok(200, rest.as(mia).get(`${house}/people`));
   });
 
+  it("the invitation ends with the invitee's last role in the building", async () => {
+    const cat = await newPerson("Cat");
+    const roles = `/users/${cat.id}/roles`;
+    for (const role of ["staff", "provider"])
+      await rest.ok(200, rest.as(admin).post(roles, { role, buildingId }));
+    const { id } = (await rest.ok(201, invite(admin, cat.email))).body;
+    const token = await fetchInvitationToken(id);
+    await rest.ok(
+      204,
+      rest.as(admin).delete(`${roles}/provider?buildingId=${buildingId}`),
+    );
+    expect(await isInvitationValid(token)).toBe(true);
+    await rest.ok(204, rest.as(manager).delete(`${house}/staff/${cat.id}`));
+    expect(await isInvitationValid(token)).toBe(false);
+  });
+
   it("the invitation is invalid once its sender is demoted from administrator to manager", async () => {
     const ada = await newPerson("Ada");
     for (const grant of [{ role: "admin" }, { role: "manager", buildingId }])
