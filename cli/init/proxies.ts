@@ -20,6 +20,8 @@ ${url.origin} {
 
 export function renderNginx({ url, upstream, listen, tls }: InitPlan): string {
   const certbotDir = `/etc/letsencrypt/live/${url.hostname}`;
+  /** Distinguishes the installations that share one nginx. */
+  const port = upstream.split(":").at(-1);
   const addresses = listen
     ? [isIPv6(listen) ? `[${listen}]:` : `${listen}:`]
     : ["", "[::]:"];
@@ -33,6 +35,12 @@ server {
 }
 `;
   return `# Residents
+upstream residents_${port} {
+    server ${upstream};
+    # Reuses connections, because a busy node accepts new ones only slowly.
+    keepalive 512;
+}
+
 server {
     # nginx 1.25.1 and later prefer "http2 on;" and say so, but earlier ones know only this form.
     ${renderListen(`${url.port || 443} ssl http2`)}
@@ -46,8 +54,9 @@ server {
     access_log off;
 
     location / {
-        proxy_pass http://${upstream};
+        proxy_pass http://residents_${port};
         proxy_http_version 1.1;
+        proxy_set_header Connection "";
         proxy_set_header Host $http_host;
         proxy_set_header X-Forwarded-For $remote_addr;
         proxy_set_header X-Forwarded-Proto $scheme;
