@@ -20,6 +20,7 @@ import { ensureIncidentIndexes } from "./incidents/incident.ts";
 import { ensureIndexes } from "./indexes.ts";
 import { completeTickets } from "./migrations/complete-tickets.ts";
 import { eraseCallersOfDeletedReporters } from "./migrations/erase-callers.ts";
+import { noteFormerReportersMessages } from "./migrations/former-reporters.ts";
 import { backfillJobStates, scheduleJobStateBackfill } from "./migrations/job-states.ts";
 import { checkEarlierMoveOuts, scheduleMoveOutCheck } from "./migrations/move-outs.ts";
 import {
@@ -54,6 +55,7 @@ export default domain(tickets, {
     scheduleJobStateBackfill,
     scheduleMoveOutCheck,
     scheduleRecordingCheck,
+    noteFormerReportersMessages,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(

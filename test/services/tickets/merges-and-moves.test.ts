@@ -1,6 +1,7 @@
 /** Tests what follows a ticket: its duplicates' assignee, the status after a marketplace job, and the mark of a move-out. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, later, newId } from "#backbone/basics";
+import { noteFormerReportersMessages } from "../../../services/tickets/migrations/former-reporters.ts";
 import { scheduleMoveOutCheck } from "../../../services/tickets/migrations/move-outs.ts";
 import schema from "../../../services/tickets/tickets.service.ts";
 import { migrate } from "../../support/fixtures/migrate.ts";
@@ -329,6 +330,25 @@ describe("the mark that the reporter has moved out", () => {
       await migrate(tickets.broker.backbone, "tickets", scheduleMoveOutCheck);
       await tickets.clock.advance(0);
       expect(await listMarks([ticket])).toEqual([isMarked]);
+    },
+  );
+
+  it.each([
+    ["after", -DAY_MS, "READERS_UNCLEAR"],
+    ["only before", DAY_MS, undefined],
+  ])(
+    "decides whether staff are asked who reads their reply, if the reporter wrote %s the move-out under an earlier release",
+    async (_, leftInMs, code) => {
+      const { id, reporter } = await report();
+      await tickets.as(reporter)("tickets.createComment", { id, body: "I object." });
+      const residencyCheckedAt = later(new Date(), leftInMs);
+      await stored.updateOne(
+        { _id: id },
+        { $set: { reporterLeft: true, residencyCheckedAt } },
+      );
+      await migrate(tickets.broker.backbone, "tickets", noteFormerReportersMessages);
+      const reply = staff("tickets.createComment", { id, body: "You are right." });
+      expect((await reply.catch((error) => error)).code).toBe(code);
     },
   );
 });
