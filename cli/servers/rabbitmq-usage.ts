@@ -55,7 +55,8 @@ export async function loadUsage(
   diskFullAt: Date,
 ): Promise<Pick<Usage, "services" | "teams" | "pauses">> {
   await using client = new MongoClient(mongoUrl, {
-    timeoutMS: REQUEST_TIMEOUT_MS,
+    serverSelectionTimeoutMS: REQUEST_TIMEOUT_MS,
+    socketTimeoutMS: REQUEST_TIMEOUT_MS,
     ...loadMongoTlsFiles(mongoUrl),
   });
   const releases = await readReleases(client.db(`${prefix}_relay`));
