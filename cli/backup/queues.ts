@@ -36,21 +36,23 @@ export const findRunningServices = (
     return [...runningServices];
   });
 
-/** Returns those of the given queues that have messages and no consumer. */
-export const findUnreadQueues = (
+/** Returns those of the given queues that don't exist, and those that have messages and no consumer. */
+export const findUnservedQueues = (
   amqpUrl: string,
   queues: readonly string[],
-): Promise<string[]> =>
+): Promise<{ missingQueues: string[]; unreadQueues: string[] }> =>
   withConnection(amqpUrl, async (connection) => {
+    const missingQueues: string[] = [];
     const unreadQueues: string[] = [];
     for (const queue of queues) {
       const state = await withChannel(connection, (channel) =>
         checkQueue(channel, queue),
       );
-      if (state && state.messageCount > 0 && state.consumerCount === 0)
+      if (!state) missingQueues.push(queue);
+      else if (state.messageCount > 0 && state.consumerCount === 0)
         unreadQueues.push(queue);
     }
-    return unreadQueues;
+    return { missingQueues, unreadQueues };
   });
 
 /**

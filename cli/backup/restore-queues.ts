@@ -7,6 +7,7 @@ import { SetupError } from "#backbone";
 import { newId } from "#backbone/basics";
 import { QueueAccessError, readIdentity } from "#backbone/operations";
 import { readEnv } from "../../services/settings.ts";
+import { describeTeamRepair } from "../installation/command-line.ts";
 import { BIN_DIR } from "../installation/folders.ts";
 import { claimDataDir } from "../installation/run-file.ts";
 import type { MongoConnection } from "../servers/connect.ts";
@@ -99,7 +100,7 @@ async function deletePrivateRabbit(folder: string): Promise<void> {
   await stopLeftovers(folder, RABBIT_STOP_TIMEOUT_MS);
   rmSync(folder, { recursive: true, force: true });
   say(
-    "RabbitMQ starts with empty queues, because its messages were newer than the backup. Run `team` again for each other team",
+    `RabbitMQ starts with empty queues, because its messages were newer than the backup. After the start, ${describeTeamRepair()}`,
   );
 }
 

@@ -2,7 +2,11 @@
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { readRabbitDamage } from "#shared/node/health";
-import { commandLine, serviceCommand } from "../installation/command-line.ts";
+import {
+  commandLine,
+  describeTeamRepair,
+  serviceCommand,
+} from "../installation/command-line.ts";
 import { WORK_DIR } from "../installation/folders.ts";
 import { findStartTime } from "../installation/run-file.ts";
 import { loadDataSettings } from "../servers/connect.ts";
@@ -27,5 +31,5 @@ run(async () => {
       ? "RabbitMQ starts empty within a minute, and its old data are kept"
       : `RabbitMQ will start empty, and its old data are kept; run \`${serviceCommand("start")}\``,
   );
-  say(`then run \`${commandLine("team")}\` again for each other team`);
+  say(`once it is ready, ${describeTeamRepair()}`);
 });

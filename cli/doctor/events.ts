@@ -8,8 +8,8 @@ import { listOmitted } from "#shared/installation/optional-services";
 import { events } from "../../services/analytics/repository.ts";
 import { contracts } from "../../services/contracts.ts";
 import { teamCollection } from "../../services/ops/teams/team.ts";
-import { findRunningServices, findUnreadQueues } from "../backup/queues.ts";
-import { commandLine } from "../installation/command-line.ts";
+import { findRunningServices, findUnservedQueues } from "../backup/queues.ts";
+import { commandLine, describeTeamRepair } from "../installation/command-line.ts";
 import { type Databases, runTransactionAs } from "../installation/transaction.ts";
 import { findChangeStreamProblem } from "../servers/mongo-check.ts";
 import { waitUntilReady } from "../system/wait-until-ready.ts";
@@ -123,6 +123,7 @@ export async function checkConsumers(
 /**
  * Checks that the queues of other teams' services are being read. Those services are not part of this installation, so
  * an unread queue is only a warning.
+ * @throws StartError if a queue is missing, as after a restore or `reset-rabbitmq`
  * @throws Advice if a queue has messages but no consumer
  */
 async function checkTeamQueues(
@@ -133,10 +134,15 @@ async function checkTeamQueues(
     isActive: true,
   });
   if (teams.length === 0) return;
-  const unreadQueues = await findUnreadQueues(
+  const { missingQueues, unreadQueues } = await findUnservedQueues(
     amqpUrl,
     teams.map((team) => mainQueueName(team)),
   );
+  if (missingQueues.length > 0)
+    throw new StartError(
+      `Another team gets no events, because RabbitMQ lacks ${missingQueues.join(", ")}`,
+      `${describeTeamRepair()}; if the team is gone, run that command with its name and --remove`,
+    );
   if (unreadQueues.length > 0)
     throw new Advice(
       `The queues of Residents are consumed, but nobody reads the messages in ${unreadQueues.join(", ")}`,

@@ -17,6 +17,10 @@ export function commandLine(name: string, options?: string): string {
   return options ? `${script} -- ${options}` : script;
 }
 
+/** Returns what the operator must do for other teams once RabbitMQ has started without its data. */
+export const describeTeamRepair = (): string =>
+  `run \`${commandLine("team")}\` for each other team with the same options as the first time, give the team its new AMQP_URL, and only then run \`outbox republish\` (docs/operators/deployment.md#data-loss)`;
+
 /** Returns the shell command that installs and starts the systemd units that `residents init` has written. */
 export const formatEnableCommand = (folder: string): string =>
   `sudo cp -rT "${folder}/etc/systemd" /etc/systemd/system && sudo systemctl enable --now residents residents-backup.timer`;

@@ -155,6 +155,18 @@ describe("an external team on a RabbitMQ cluster with several hosts", () => {
     ]);
   });
 
+  it("the command `doctor` reports a team's missing queue until the team is removed", async () => {
+    const { AMQP_URL, DB_PREFIX } = world.env;
+    const check = () =>
+      checkConsumers(AMQP_URL, { client: world.client, prefix: DB_PREFIX }).catch(String);
+    await command(["lost", "--consumes", "lead.*"]);
+    expect(await check()).not.toContain("lost.q");
+    await callManagementApi("DELETE", `/api/queues${new URL(AMQP_URL).pathname}/lost.q`);
+    expect(await check()).toContain("RabbitMQ lacks lost.q");
+    await command(["lost", "--remove"]);
+    expect(await check()).not.toContain("lost.q");
+  });
+
   it("the command `doctor` reports a team's queue that nobody reads until a consumer starts, even if the first host is down", async () => {
     // This host closes every connection immediately.
     const broken = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
