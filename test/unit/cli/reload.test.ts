@@ -1,8 +1,11 @@
 /** Tests which saved files trigger a reload in `npm run dev`. */
+import { spawn } from "node:child_process";
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
+import { watchProcess } from "#harness/npm-start";
+import { ROOT } from "#harness/root";
 import { waitFor } from "#harness/waits";
 import { findPart, isUsedElsewhere } from "../../../cli/supervisor/reload.ts";
 import { watchFolders } from "../../../cli/supervisor/watch-folders.ts";
@@ -65,4 +68,19 @@ it("detects every save in a newly created folder, even if the editor replaces th
     renameSync(`${file}~`, file);
     expect(await waitForChange()).toEqual(["parcels/actions/create.ts"]);
   }
+});
+
+it("a command that can't be loaded starts with its arguments when the file is corrected", async () => {
+  const cwd = mkdtempSync(join(tmpdir(), "residents-watch-"));
+  for (const folder of ["services", "mixins", "cli"]) mkdirSync(join(cwd, folder));
+  const contract = join(cwd, "services/contract.ts");
+  writeFileSync(contract, "export const head = {{");
+  writeFileSync(join(cwd, "cli/start.ts"), 'import "../services/contract.ts";');
+  const args = [join(ROOT, "scripts/start-or-wait.ts"), "cli/start.ts", "--repl"];
+  const command = watchProcess(spawn(process.execPath, args, { cwd }), cwd);
+  defer(command.dispose);
+  await command.said("it starts again when you save a file");
+  writeFileSync(contract, 'console.log("started with", ...process.argv.slice(2));');
+  await command.said("started with --repl");
+  expect(await command.exited()).toBe(0);
 });
