@@ -271,9 +271,12 @@ function compareItems(
 
 /**
  * Serializes a schema with sorted keys and without annotations such as `description`, so that schemas which validate
- * alike have the same text.
+ * alike have the same text. TypeBox has two spellings for the pattern of a record's keys, depending on its version.
  */
 const toCanonicalJson = (value: unknown): string =>
-  canonicalJson(value, (key) => ANNOTATIONS.has(key));
+  canonicalJson(value, (key) => ANNOTATIONS.has(key)).replaceAll(
+    String.raw`"^[\\s\\S]*$":`,
+    '"^.*$":',
+  );
 export const formatValue = (value: unknown): string =>
   value === undefined ? "none" : toCanonicalJson(value);
