@@ -9,7 +9,8 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { StartError } from "../../cli/terminal/say.ts";
+import { Script } from "node:vm";
+import { StartError, warn } from "../../cli/terminal/say.ts";
 
 export interface DomainNames {
   /** The name of the folder, the service, its queue, its database and its URL path, such as `parcels`. */
@@ -40,32 +41,35 @@ export const replaceTemplateNames = (
     .replaceAll("thing", singular)
     .replaceAll("Thing", capitalize(singular));
 
+/** Like `replace`, but throws if the text lacks the place. */
+function replaceAt(text: string, place: string | RegExp, replacement: string): string {
+  const result = text.replace(place, replacement);
+  if (result === text) throw new Error(`it lacks ${String(place).trim()}`);
+  return result;
+}
+
 /** Returns the text of `services/contracts.ts` with the new domain's contract imported and added to the list. */
 export function addToContracts(source: string, { plural }: DomainNames): string {
   const list = "export const contracts: readonly Contract[] = [\n";
   const line = `import { ${plural} } from "./${plural}/contract.ts";\n`;
-  return source
-    .replace(/\nexport const contracts/, `${line}$&`)
-    .replace(list, `${list}  ${plural},\n`);
+  return replaceAt(source, `\n${list}`, `${line}$&  ${plural},\n`);
 }
 
 /** Returns the text of `test/support/rows/all.ts` with the new domain's rows of the authorization matrix. */
 const addToRows = (source: string, { plural, singular }: DomainNames): string =>
-  source
-    .replace(
-      /\nexport const allRows/,
-      `import { ${singular}Rows } from "./${plural}.ts";\n$&`,
-    )
-    .replace(/\}\);\n$/, `  ...${singular}Rows,\n$&`);
+  replaceAt(
+    source,
+    /(\nexport const allRows.+)(\}\);\n)$/s,
+    `import { ${singular}Rows } from "./${plural}.ts";\n$1  ...${singular}Rows,\n$2`,
+  );
 
 /** Returns the text of `erased-texts.test.ts`, in which a resident who later leaves also creates one of the new objects. */
 const addToErasedTexts = (source: string, { plural }: DomainNames): string =>
-  source
-    .replace("const KEPT = [\n", `$&  [/^${plural}\\./, /^${plural}\\.${plural}$$/],\n`)
-    .replace(
-      "  await useAccount();\n",
-      `$&  await asOlga("${plural}.create", { buildingId, title: TEXT });\n`,
-    );
+  replaceAt(
+    source,
+    /(const KEPT = \[\n)(.+ await useAccount\(\);\n)/s,
+    `$1  [/^${plural}\\./, /^${plural}\\.${plural}$$/],\n$2  await asOlga("${plural}.create", { buildingId, title: TEXT });\n`,
+  );
 
 /** Returns the text of `errors.md` with the new domain's error. `npm run docs` would add it without its remedy. */
 const addToErrors = (page: string, domain: DomainNames): string =>
@@ -83,14 +87,11 @@ const addToErrors = (page: string, domain: DomainNames): string =>
 
 /** Returns the text of a deployment file in which the container that runs the service `iam` also runs the new domain. */
 export const addToContainer = (source: string, { plural }: DomainNames): string =>
-  source.replace(/("iam,[a-z,]+)"/, `$1,${plural}"`);
+  replaceAt(source, /("iam,[a-z,]+)"/, `$1,${plural}"`);
 
 /** Adds an autoscaling trigger for the new domain's queue, by copying the trigger for the queue of the service `iam`. */
 const addScalingTrigger = (source: string, { plural }: DomainNames): string =>
-  source.replace(
-    /^ +- type: rabbitmq\n.+\n.+ iam\.q,.+\n/m,
-    (trigger) => trigger + trigger.replace("iam.q", `${plural}.q`),
-  );
+  replaceAt(source, /^( +- type: rabbitmq\n.+\n.+ )iam(\.q,.+\n)/m, `$&$1${plural}$2`);
 
 /**
  * The deployment files that must list every service, each with the function that adds a new domain to it.
@@ -101,6 +102,16 @@ export const DEPLOYMENT_EDITS = {
   "deploy/kubernetes/base/domains.yaml": addToContainer,
   "deploy/kubernetes/production/scaling.yaml": addScalingTrigger,
 };
+
+/** Returns whether JavaScript forbids a variable of this name, such as `package` or `case`. */
+function isReservedWord(name: string): boolean {
+  try {
+    new Script(`"use strict"; let ${name};`);
+    return false;
+  } catch {
+    return true;
+  }
+}
 
 /** All files in which a new domain is registered. */
 const EDITS = {
@@ -119,7 +130,7 @@ const EDITS = {
 export function addDomain(root: string, domain: DomainNames): string[] {
   const { plural, singular } = domain;
   for (const name of [plural, singular])
-    if (!/^[a-z]{3,30}$/.test(name))
+    if (!/^[a-z]{3,30}$/.test(name) || isReservedWord(name))
       throw new StartError(
         `${name || "Nothing"} is not a valid name for a domain`,
         "npm run new:domain -- parcels [parcel]",
@@ -132,7 +143,8 @@ export function addDomain(root: string, domain: DomainNames): string[] {
   const folder = join(root, "services", plural);
   const test = getTestPath(domain);
   const newPaths = [`services/${plural}`, test, getRowsPath(domain)];
-  for (const path of newPaths)
+  // Another service may already publish the domain's first event, such as `document.created`.
+  for (const path of [...newPaths, `test/released/events/${singular}.created.json`])
     if (existsSync(join(root, path)))
       throw new StartError(`${path} already exists`, "choose another name");
   cpSync(join(root, "scripts/new-domain/template"), folder, { recursive: true });
@@ -152,7 +164,14 @@ export function addDomain(root: string, domain: DomainNames): string[] {
   }
   const edits = Object.entries(EDITS).filter(([file]) => existsSync(join(root, file)));
   for (const [file, edit] of edits)
-    editFile(join(root, file), (text) => edit(text, domain));
+    try {
+      editFile(join(root, file), (text) => edit(text, domain));
+    } catch (error) {
+      const reason = (error as Error).message;
+      warn(
+        `${file} is unchanged, because ${reason}; remedy: add ${plural} to it by hand`,
+      );
+    }
   return [...newPaths, ...edits.map(([file]) => file)];
 }
 
