@@ -45,7 +45,7 @@ const audienceFields = {
       maxItems: 4,
       uniqueItems: true,
       description:
-        "The roles that can read the post. With the type `unit` or `floor`, they read it as well as the units' residents.",
+        "The roles that can read the post. With the type `unit` or `floor`, they read it as well as the units' residents, and `resident` adds nobody.",
     }),
   ),
   floors: Type.Optional(

@@ -47,6 +47,8 @@ export function parseAudience(
     sections = [],
   } = params ?? { type: "building" };
   if (kind === "emergency" && type !== "building") throw new AudienceNotForKindError();
+  // Beside units, `resident` means their residents. As a role, it would open the post to the whole building.
+  const otherRoles = roles.filter((role) => role !== "resident");
   if (type === "floor") {
     if (floors.length + sections.length === 0) throw new AudienceUnnamedError("floors");
     const location = {
@@ -54,15 +56,12 @@ export function parseAudience(
       ...(sections.length > 0 && { sections }),
     };
     // `unitIds` is filled in later, when the residency service has been asked for the matching units.
-    return { type: "unit", unitIds: [], roles, ...location };
+    return { type: "unit", unitIds: [], roles: otherRoles, ...location };
   }
   if (type === "unit" && unitIds.length === 0) throw new AudienceUnnamedError("unitIds");
   if (type === "role" && roles.length === 0) throw new AudienceUnnamedError("roles");
-  return {
-    type,
-    unitIds: type === "unit" ? unitIds : [],
-    roles: type === "building" ? [] : roles,
-  };
+  if (type === "unit") return { type, unitIds, roles: otherRoles };
+  return { type, unitIds: [], roles: type === "role" ? roles : [] };
 }
 
 /**

@@ -4,7 +4,12 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import type { Home } from "#shared/access/homes";
 import type { Actor, Role } from "#shared/actor";
-import { mayRead, newPost, type PostDoc } from "../../../services/community/model.ts";
+import {
+  type AudienceRole,
+  mayRead,
+  newPost,
+  type PostDoc,
+} from "../../../services/community/model.ts";
 import {
   newPerson,
   type PersonDoc,
@@ -13,6 +18,7 @@ import {
 } from "../../../services/community/people/people.ts";
 import {
   type Audience,
+  type AudienceParams,
   buildFeedFilter,
   canSee,
   parseAudience,
@@ -218,6 +224,14 @@ describe("visibility of posts", () => {
       unitIds: [],
       roles: [],
     });
+  });
+
+  it("a post to units or floors keeps its other roles, but does not go to all residents", () => {
+    const roles: AudienceRole[] = ["resident", "staff"];
+    const parseRoles = (params: AudienceParams) => parseAudience(params, "post").roles;
+    expect(parseRoles({ type: "unit", unitIds: ["x"], roles })).toEqual(["staff"]);
+    expect(parseRoles({ type: "floor", floors: [2], roles })).toEqual(["staff"]);
+    expect(parseRoles({ type: "role", roles })).toEqual(roles);
   });
 
   it("the building id is optional only for a user who belongs to exactly one building", () => {
