@@ -1,5 +1,13 @@
 import type { Filter } from "mongodb";
-import { type Actor, buildingsOf, isManagerOf, visibleTo } from "#shared/actor";
+import type { Call } from "#backbone";
+import {
+  type Actor,
+  buildingsOf,
+  isManagerOf,
+  isStaffOf,
+  visibleTo,
+} from "#shared/actor";
+import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import { RESULT_ID, type ResultDoc, viewResult } from "../model.ts";
 
@@ -56,14 +64,45 @@ function buildAccessFilter(
   };
 }
 
-export const listResults = implement("ai.listResults", ({ params, actor, reads }) => {
-  const { subjectType, subjectId } = params;
-  const filter: Filter<ResultDoc> = {
-    ...buildAccessFilter(actor, subjectType),
-    ...(subjectId !== undefined && {
-      "subject.type": { $in: subjectType === undefined ? SUBJECT_TYPES : [subjectType] },
-      "subject.id": subjectId,
-    }),
-  };
-  return reads.page(filter, params, viewResult, { form: RESULT_ID });
-});
+/**
+ * Returns whether the caller may still read the result's text. Having written a ticket is not enough, because a ticket
+ * that staff have recorded belongs to the building.
+ */
+async function isReadable(
+  call: Call,
+  actor: Actor,
+  { subject: { type, id }, buildingId }: ResultDoc,
+): Promise<boolean> {
+  if (type !== "ticket" || isStaffOf(actor, buildingId)) return true;
+  try {
+    await call("tickets.get", { id });
+    return true;
+  } catch (error) {
+    if (isAppError(error) && error.status === 404) return false;
+    throw error;
+  }
+}
+
+export const listResults = implement(
+  "ai.listResults",
+  async ({ params, actor, call, reads }) => {
+    const { subjectType, subjectId } = params;
+    const filter: Filter<ResultDoc> = {
+      ...buildAccessFilter(actor, subjectType),
+      ...(subjectId !== undefined && {
+        "subject.type": {
+          $in: subjectType === undefined ? SUBJECT_TYPES : [subjectType],
+        },
+        "subject.id": subjectId,
+      }),
+    };
+    const page = await reads.page(filter, params, (doc: ResultDoc) => doc, {
+      form: RESULT_ID,
+    });
+    const readable = await Promise.all(
+      page.items.map((doc) => isReadable(call, actor, doc)),
+    );
+    const items = page.items.filter((_, index) => readable[index]).map(viewResult);
+    return { ...page, items };
+  },
+);

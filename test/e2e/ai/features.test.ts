@@ -177,6 +177,33 @@ it("staff and ordinary readers can't see the AI's results about a manager's post
   expect((await rest.as(sam).get(`/posts/${id}`)).status).toBe(404);
 });
 
+it("a reporter reads the results about her ticket, but a removed caretaker not those about a ticket that he recorded", async () => {
+  const carl = await newStaff(rest, admin, "Carl", home.buildingId);
+  const sent = {
+    unitId: home.unitId,
+    category: "heating",
+    title: "Cold",
+    description: HEATING,
+  };
+  const report = async (person: Person): Promise<string> => {
+    const { id } = (await rest.ok(201, rest.as(person).post("/tickets", sent))).body;
+    await hasResults("ticket", id, 3);
+    return id;
+  };
+  const count = async (person: Person, id: string): Promise<number> =>
+    (await rest.ok(200, rest.as(person).get(`/ai/results?subjectId=${id}`))).body.items
+      .length;
+  const [own, recorded] = [await report(ann), await report(carl)];
+  expect([await count(ann, own), await count(carl, recorded)]).toEqual([3, 3]);
+
+  await rest.ok(
+    204,
+    rest.as(home.manager).delete(`/buildings/${home.buildingId}/staff/${carl.id}`),
+  );
+  await rest.renew(carl);
+  expect(await count(carl, recorded)).toBe(0);
+});
+
 it("an edited post is moderated again, with a separate result for each revision", async () => {
   const id = await post("Edited", "The first text.");
   await hasResults("post", id, 1);

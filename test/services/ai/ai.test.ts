@@ -26,3 +26,12 @@ it.each([
     flagged,
   });
 });
+
+it("a person's export has the triage of their ticket, but no summary, which may quote others", async () => {
+  const userId = newId();
+  const description = "The heating in the cellar fails every night. ".repeat(10);
+  await ai.deliver("ticket.created", ticketCreated({ reporterId: userId, description }));
+  expect(await ai.published("ai.summary_ready")).not.toEqual([]);
+  const { results } = await ai.call("ai.exportPerson", { userId });
+  expect(results.map(({ task }) => task)).toEqual(["moderation", "triage"]);
+});
