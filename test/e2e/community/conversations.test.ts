@@ -71,10 +71,17 @@ describe("conversations", () => {
     await rest.ok(201, send(ann, id, "Are you there?"));
     expect([await unread(ann, id), await unread(cleo, id)]).toEqual([0, 2]);
     expect(await texts(cleo, id)).toEqual(["Are you there?", "Hello <b>Cleo</b>"]);
-    const half = await rest
-      .as(cleo)
-      .post(`/conversations/${id}/read`, { upTo: sent.body.id });
+    const readHalf = () =>
+      rest
+        .as(cleo)
+        .post(
+          `/conversations/${id}/read`,
+          { upTo: sent.body.id },
+          { "idempotency-key": "half" },
+        );
+    const half = await readHalf();
     expect(half).toMatchObject({ status: 200, body: { unread: 1 } });
+    expect((await readHalf()).body).toEqual(half.body);
     const early = await rest
       .as(cleo)
       .post(

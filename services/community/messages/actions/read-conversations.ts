@@ -94,7 +94,7 @@ export const readConversation = implement(
     const { userId } = actor;
     const conversation = await findConversation(store.db, id, actor);
     const people = await loadPeopleById(store.db, listParticipantIds([conversation]));
-    const updatedConversation = await store.inTransaction(async (tx) => {
+    return store.inTransaction(async (tx) => {
       const before = await conversations(tx).findOne({ _id: id });
       if (!before) throw new NotFoundError("The conversation");
       checkVersion(before, ifMatch);
@@ -107,13 +107,8 @@ export const readConversation = implement(
         upTo === undefined ? 0 : await messages(tx).countDocuments(laterMessages);
       const after = markRead(before, userId, unread, tx.now);
       await overwrite(tx, conversations, after);
-      return after;
+      const [corrected = after] = await correctUnreadCounts(store.db, [after], userId);
+      return viewConversation(corrected, people, userId);
     });
-    const [correctedConversation = updatedConversation] = await correctUnreadCounts(
-      store.db,
-      [updatedConversation],
-      userId,
-    );
-    return viewConversation(correctedConversation, people, userId);
   },
 );
