@@ -41,7 +41,7 @@ export const staffActions = {
   }),
   dismissStaff: action({
     summary:
-      "Dismiss staff or a provider from a building; their sessions end. Only administrators can dismiss managers",
+      "Dismiss staff or a provider from a building; their sessions end. An administrator dismisses a manager with `DELETE /users/{id}/roles/manager`",
     access: "manager",
     params: { id: Id, userId: Id },
     rest: { method: "DELETE", path: "/buildings/{id}/staff/{userId}", status: 204 },
