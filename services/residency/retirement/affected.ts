@@ -5,6 +5,7 @@
 
 import type { Call, Tx } from "#backbone";
 import { typedKeys } from "#backbone/basics";
+import { type Actor, isKey } from "#shared/actor";
 import { RetirementUnconfirmedError } from "../errors.ts";
 import { publishContactListUpdated } from "../events.ts";
 import { codes, contacts, residencies } from "../repository.ts";
@@ -60,6 +61,7 @@ export async function countOpenTickets(call: Call, where: Place): Promise<number
 /** Loads the open work for the preview of a retirement, because the residents who have reported it lose access. */
 export async function loadOpenWork(
   call: Call,
+  actor: Actor,
   where: Place,
 ): Promise<{ openTickets: number; openDangers: { id: string; title: string }[] }> {
   const { items } = await call("tickets.list", {
@@ -70,7 +72,7 @@ export async function loadOpenWork(
   });
   return {
     openTickets: await countOpenTickets(call, where),
-    openDangers: items.map(({ id, title }) => ({ id, title })),
+    openDangers: items.map(({ id, title }) => ({ id, title: isKey(actor) ? "" : title })),
   };
 }
 

@@ -22,7 +22,8 @@ const Preview = Type.Object({
     "The number of open tickets. They stay with the staff, although their reporters lose access.",
   ),
   openDangers: Type.Array(Type.Object({ id: Id, title: Type.String() }), {
-    description: "The open tickets that report a danger, at most 100.",
+    description:
+      "The open tickets that report a danger, at most 100. An API key gets empty titles.",
   }),
 });
 const confirmationParams = {

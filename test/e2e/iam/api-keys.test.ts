@@ -138,3 +138,14 @@ describe("API keys", () => {
     expect((await rest.ok(401, as.get("/tickets"))).body.code).toBe("API_KEY_INVALID");
   });
 });
+
+it("a key for the premises learns of a danger from a retirement's preview, but not its title", async () => {
+  const { id } = await made("/tickets", {
+    ...SAMPLE_TICKET,
+    unitId,
+    title: "I smell gas",
+  });
+  const client = await createKeyClient(["premises:read"]);
+  const preview = client.get(`/buildings/${buildingId}/retirement-preview`);
+  expect((await rest.ok(200, preview)).body.openDangers).toEqual([{ id, title: "" }]);
+});

@@ -44,7 +44,7 @@ export const previewBuildingRetirement = implement(
     const affected = await store.inTransaction(async (tx) =>
       countAffected(tx, await loadUnitsFilter(tx, _id)),
     );
-    return { affected, ...(await loadOpenWork(call, { buildingId: _id })) };
+    return { affected, ...(await loadOpenWork(call, actor, { buildingId: _id })) };
   },
 );
 

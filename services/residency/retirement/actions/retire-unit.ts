@@ -33,7 +33,7 @@ export const previewUnitRetirement = implement(
     );
     return {
       affected,
-      ...(await loadOpenWork(call, { buildingId, unitId: _id })),
+      ...(await loadOpenWork(call, actor, { buildingId, unitId: _id })),
     };
   },
 );
