@@ -139,13 +139,13 @@ const IMPORT_COLUMNS = {
     type: "date",
     headings: "von, Einzug, move-in, від, заселення",
     fallbackHeadings: `move-in date, moved in, start date, lease start, since, Einzugsdatum, Einzug am, Mietbeginn, seit,
-      дата заселення`,
+      дата заселення, first day, Erster Tag, перший день`,
   },
   to: {
     type: "date",
     headings: "bis, Auszug, move-out, до, виселення",
     fallbackHeadings: `move-out date, moved out, end date, lease end, until, Auszugsdatum, Auszug am, Mietende,
-      дата виселення`,
+      дата виселення, last day, Letzter Tag, останній день`,
   },
 } as const satisfies Columns;
 

@@ -23,6 +23,10 @@ describe("reading a resident list from CSV", () => {
       "Wohnung;Etage;Anteil;Name;E-Mail;Telefon;Einzug;Auszug",
       "A1;1;2;Ann;a@b.de;+49;1.4.21;y",
     ],
+    ...["First day", "Erster Tag", "Перший день"].map((from) => [
+      `Flat;Floor;Share;Name;${from}`,
+      "A1;1;2;Ann;1.4.21",
+    ]),
     ["name,floor,share,relation,name,phone,from,to", "A1,1,2,owner,Ann,+49,1.4.21,y"],
     ["Квартира\tПоверх\tЧастка\tІм’я\tТелефон\tЗаселення", "A1\t1\t2\tAnn\t+49\t1.4.21"],
   ])('recognises the headings "%s"', async (header, line) => {
