@@ -7,8 +7,8 @@ import { DialogButton } from "../ui/dialog.tsx";
 import { CheckField, TextArea } from "../ui/fields.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
-import { MoveOut, MoveToFlat } from "./leaving.tsx";
-import { FirstDayField, LastDayField, RelationField, readRelation } from "./parts.tsx";
+import { CorrectLastDay, MoveOut, MoveToFlat, toLeaver } from "./leaving.tsx";
+import { FirstDayField, RelationField, readRelation } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export function ResidencyActions({ residency }: { residency: Residency }): VNode | null {
@@ -40,31 +40,7 @@ export function ResidencyActions({ residency }: { residency: Residency }): VNode
     );
   if (residency.status === "ended" || residency.status === "revoked")
     // `method` is null for a claim that was withdrawn before it was verified. Such a claim has no last day to correct.
-    return residency.method === null ? null : (
-      <DialogButton
-        title={t.correctDay}
-        isEditing
-        submit={common.save}
-        explain={{
-          ...explain,
-          ILLEGAL_RESIDENCY_STEP: t.pastOnly,
-          RESIDENCY_EXISTS: t.livesThere,
-        }}
-        onSubmit={({ text, has }) =>
-          patchChanges("/residencies/{id}", {
-            stored: residency,
-            path,
-            body: { to: has("stays") ? null : text("to") },
-          })
-        }
-      >
-        {residency.status === "ended" && <p>{t.correctDayHelp}</p>}
-        <LastDayField initial={residency.to} />
-        {residency.status === "ended" && residency.to && (
-          <CheckField name="stays" label={t.stays} />
-        )}
-      </DialogButton>
-    );
+    return residency.method === null ? null : <CorrectLastDay residency={residency} />;
   return (
     <>
       <MoveOut {...toLeaver(residency)} />
@@ -98,12 +74,6 @@ export function ResidencyActions({ residency }: { residency: Residency }): VNode
     </>
   );
 }
-
-/** Returns the properties that the dialogs for leaving a flat need. */
-export const toLeaver = ({ id, relation, to, buildingId, unitId }: Residency) => ({
-  person: { residencyId: id, relation, to },
-  flat: { buildingId, unitId },
-});
 
 const RejectButton = (props: {
   residency: Residency;

@@ -1,11 +1,12 @@
 /**
- * The dialogs for a person who leaves a flat: a move-out, and a move to another flat of the building. Both ask a manager
- * about the other members of the household.
+ * The dialogs for a person who leaves a flat: a move-out, its correction, and a move to another flat of the building.
+ * They ask a manager about the other members of the household.
  */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { api } from "../api/api.ts";
+import { api, type Residency } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
+import { patchChanges } from "../api/patch-changes.ts";
 import { getToday } from "../invoices/fields.tsx";
 import { formatDay } from "../language/format.ts";
 import { useFlats } from "../money/flats.tsx";
@@ -14,6 +15,7 @@ import { DialogButton } from "../ui/dialog.tsx";
 import { CheckField, Field, Select } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
+import { InputError } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
 import type { FlatIds } from "./flat-records.tsx";
@@ -21,7 +23,8 @@ import { getEntryId, getOccupantName, LastDayField, type Occupant } from "./part
 import { RadioQuestion } from "./same-person.tsx";
 import { t } from "./words.ts";
 
-type Leaver = Pick<Occupant, "residencyId" | "relation" | "to"> & Partial<Occupant>;
+type Leaver = Pick<Occupant, "residencyId" | "relation" | "from" | "to"> &
+  Partial<Occupant> & { hasEnded?: boolean };
 
 interface Props {
   person: Leaver;
@@ -29,73 +32,126 @@ interface Props {
   class?: string;
 }
 
-const moveOut = (person: Leaver, day: string): Promise<unknown> =>
-  person.residencyId
-    ? api.post("/residencies/{id}/end", {
-        path: { id: getEntryId(person) },
-        body: { on: day },
-      })
-    : api.patch("/contacts/{id}", {
-        path: { id: getEntryId(person) },
-        body: { to: day },
-      });
+/** Returns the properties that the dialogs need for a residency. */
+export const toLeaver = (residency: Residency): Props => {
+  const { id, claimant, relation, from, to, status, buildingId, unitId } = residency;
+  const [name, hasEnded] = [claimant?.displayName ?? null, status === "ended"];
+  return {
+    person: { residencyId: id, name, relation, from, to, hasEnded },
+    flat: { buildingId, unitId },
+  };
+};
 
-async function move(person: Leaver, day: string, unitId: string): Promise<unknown> {
-  const { residencyId: id, name, email, phone, relation } = person;
+function setLastDay(person: Leaver, to: string | null): Promise<unknown> {
+  const path = { id: getEntryId(person) };
+  if (!person.residencyId) return api.patch("/contacts/{id}", { path, body: { to } });
+  return person.hasEnded || to === null
+    ? api.patch("/residencies/{id}", { path, body: { to } })
+    : api.post("/residencies/{id}/end", { path, body: { on: to } });
+}
+
+async function move(
+  person: Leaver,
+  day: string,
+  unitId: string,
+  today: string,
+): Promise<unknown> {
+  const { residencyId: id, name, email, phone, relation, status } = person;
   if (id)
     return api.post("/residencies/{id}/move", {
       path: { id },
       body: { unitId, on: day },
     });
+  // As for a residency, only a move that has already taken place keeps a later last day.
+  const to = day <= today && person.to && person.to > day ? person.to : null;
   await api.post("/units/{id}/contacts", {
     path: { id: unitId },
-    body: { name, email, phone, relation, from: day },
+    body: { name, email, phone, relation, from: day, to, invite: status === "invited" },
   });
-  return moveOut(person, day);
+  return setLastDay(person, day);
 }
 
-function useLeaving({ person, flat: { buildingId: id, unitId } }: Props) {
+/** @param isMove false if the dialog sets a last day, and so may correct one that the household shares */
+function useLeaving({ person, flat: { buildingId: id, unitId } }: Props, isMove = false) {
   const { me, buildings } = usePerson();
   const isManager = manages(me, id);
+  const today = getToday(buildings.find((building) => building.id === id)?.timeZone);
   const query = useApi(
     "/buildings/{id}/people",
     { path: { id }, query: { unitId, billing: true } },
     { enabled: isManager },
   );
+  const isCorrection = !isMove && person.to !== null;
+  const residencies = useApi(
+    "/residencies",
+    { query: { buildingId: id, unitId } },
+    { enabled: isManager && isCorrection },
+  );
+  const formerResidents = (residencies.data?.items ?? [])
+    .filter(({ status, isContinued }) => status === "ended" && !isContinued)
+    .map((residency) => toLeaver(residency).person)
+    .filter(({ to }) => isCorrection && to === person.to);
   // A landlord and a tenant are separate households.
-  const household = (query.data?.items[0]?.people ?? []).filter(
+  const household = [...(query.data?.items[0]?.people ?? []), ...formerResidents].filter(
     (other) =>
       getEntryId(other) !== getEntryId(person) &&
       [person.relation, "family"].includes(other.relation),
   );
+  const sharesDay = ({ to }: Leaver): boolean => to !== null && to === person.to;
+  function renderQuestion(other: Leaver): VNode {
+    const [id, name] = [getEntryId(other), getOccupantName(other)];
+    const [question, yes, no] =
+      isCorrection && sharesDay(other)
+        ? [t.changesToo({ name }), t.yes, t.no]
+        : [t.leavesToo({ name }), t.leavesAsWell, t.staysInFlat];
+    return (
+      <RadioQuestion
+        key={id}
+        name={id}
+        question={question}
+        choices={[
+          ["leaves", yes],
+          ["stays", no],
+        ]}
+      />
+    );
+  }
+  const isConcerned = (other: Leaver, day: string): boolean =>
+    (other.from ?? "") <= day &&
+    (sharesDay(other) || (!person.hasEnded && (other.to === null || other.to > day)));
+  // A residency that has not begun is cancelled by an earlier last day.
+  const { from, residencyId } = person;
+  const firstDay = !from || (residencyId && from > today) ? "" : from;
   return {
-    today: getToday(buildings.find((building) => building.id === id)?.timeZone),
+    today,
     // The person comes last, so that their dialog is still there if another request fails.
-    listLeavers: ({ text }: FormValues): Leaver[] => [
-      ...household.filter((other) => text(getEntryId(other)) === "leaves"),
-      person,
-    ],
-    renderQuestions: (day: string) =>
-      isManager &&
-      day && (
-        <WhenLoaded query={query}>
-          {() =>
-            household
-              .filter(({ from, to }) => (from ?? "") <= day && (to === null || to > day))
-              .map((other) => (
-                <RadioQuestion
-                  key={getEntryId(other)}
-                  name={getEntryId(other)}
-                  question={t.leavesToo({ name: getOccupantName(other) })}
-                  choices={[
-                    ["leaves", t.leavesAsWell],
-                    ["stays", t.staysInFlat],
-                  ]}
-                />
-              ))
-          }
-        </WhenLoaded>
-      ),
+    listLeavers({ text }: FormValues): Leaver[] {
+      // The server would reject such a day only after the requests for the others, or for the new flat.
+      if (text(isMove ? "on" : "to") < firstDay) throw new InputError(explain.STAY_EMPTY);
+      return [
+        ...household.filter((other) => text(getEntryId(other)) === "leaves"),
+        person,
+      ];
+    },
+    renderQuestions: (day: string): VNode => (
+      <>
+        {isManager && day && (
+          <WhenLoaded<unknown> query={isCorrection && query.data ? residencies : query}>
+            {() =>
+              household.filter((other) => isConcerned(other, day)).map(renderQuestion)
+            }
+          </WhenLoaded>
+        )}
+        {day && day < today && !person.hasEnded && (
+          <CheckField
+            key={day}
+            name="endsNow"
+            label={t.endsNow({ day: formatDay(day) })}
+            required
+          />
+        )}
+      </>
+    ),
   };
 }
 
@@ -116,11 +172,14 @@ function WithDay(props: {
   );
 }
 
+const LeaverName = ({ person: { name, email } }: Props): VNode | null =>
+  name || email ? <p class="fw-semibold text-break">{name ?? email}</p> : null;
+
 export function MoveOut(props: Props): VNode {
   const { person } = props;
-  const { today, listLeavers, renderQuestions } = useLeaving(props);
+  const { listLeavers, renderQuestions } = useLeaving(props);
   async function submit(values: FormValues): Promise<void> {
-    for (const leaver of listLeavers(values)) await moveOut(leaver, values.text("to"));
+    for (const leaver of listLeavers(values)) await setLastDay(leaver, values.text("to"));
   }
   return (
     <DialogButton
@@ -130,31 +189,60 @@ export function MoveOut(props: Props): VNode {
       explain={explain}
       onSubmit={submit}
     >
+      <LeaverName {...props} />
       <p>{t.moveOutHelp}</p>
       <WithDay initial={person.to ?? ""} field={<LastDayField initial={person.to} />}>
-        {(day) => (
-          <>
-            {renderQuestions(day)}
-            {day && day < today && (
-              <CheckField
-                key={day}
-                name="endsNow"
-                label={t.endsNow({ day: formatDay(day) })}
-                required
-              />
-            )}
-          </>
-        )}
+        {renderQuestions}
       </WithDay>
     </DialogButton>
   );
 }
 
+export function CorrectLastDay({ residency }: { residency: Residency }): VNode {
+  const { id, status, to: lastDay } = residency;
+  const { listLeavers, renderQuestions } = useLeaving(toLeaver(residency));
+  async function submit(values: FormValues): Promise<void> {
+    const to = values.has("stays") ? null : values.text("to");
+    for (const other of listLeavers(values).slice(0, -1)) await setLastDay(other, to);
+    await patchChanges("/residencies/{id}", {
+      stored: residency,
+      path: { id },
+      body: { to },
+    });
+  }
+  const field = <LastDayField initial={lastDay} />;
+  return (
+    <DialogButton
+      title={t.correctDay}
+      isEditing
+      submit={common.save}
+      explain={{
+        ...explain,
+        ILLEGAL_RESIDENCY_STEP: t.pastOnly,
+        RESIDENCY_EXISTS: t.livesThere,
+      }}
+      onSubmit={submit}
+    >
+      {status === "ended" ? (
+        <>
+          <p>{t.correctDayHelp}</p>
+          <WithDay initial={lastDay ?? ""} field={field}>
+            {renderQuestions}
+          </WithDay>
+          {lastDay && <CheckField name="stays" label={t.stays} />}
+        </>
+      ) : (
+        field
+      )}
+    </DialogButton>
+  );
+}
+
 export function MoveToFlat(props: Props): VNode {
-  const { listLeavers, renderQuestions } = useLeaving(props);
+  const { today, listLeavers, renderQuestions } = useLeaving(props, true);
   async function submit(values: FormValues): Promise<void> {
     for (const leaver of listLeavers(values))
-      await move(leaver, values.text("on"), values.text("unitId"));
+      await move(leaver, values.text("on"), values.text("unitId"), today);
   }
   return (
     <DialogButton
@@ -164,12 +252,13 @@ export function MoveToFlat(props: Props): VNode {
       explain={{ ...explain, RESIDENCY_EXISTS: t.livesThere }}
       onSubmit={submit}
     >
+      <LeaverName {...props} />
       <OtherFlatSelect unitId={props.flat.unitId} />
       <WithDay
         initial=""
         field={<Field name="on" type="date" label={t.moveDay} help={t.moveDayHelp} />}
       >
-        {(day) => <>{renderQuestions(day)}</>}
+        {renderQuestions}
       </WithDay>
     </DialogButton>
   );

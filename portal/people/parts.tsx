@@ -20,7 +20,7 @@ export const flatHref = (buildingId: string, unitId: string): string =>
 export const getEntryId = ({ residencyId, contactId }: Partial<Occupant>): string =>
   residencyId ?? contactId ?? "";
 
-export const getOccupantName = ({ name, email }: Occupant): string =>
+export const getOccupantName = ({ name, email }: Partial<Occupant>): string =>
   name ?? email ?? t.nameless;
 
 const TONES: Partial<Record<Status, Tone>> = {

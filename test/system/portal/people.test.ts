@@ -170,16 +170,27 @@ describeInChromium("adding people to a building", () => {
       rest.as(await rest.newPerson(admin, "Mia")).post("/residencies", { code }),
     );
     await post(`/units/${first.id}/contacts`, { name: "Kim Kid", relation: "family" });
-    await post(`/units/${first.id}/contacts`, { name: "Tom Tenant" });
+    await post(`/units/${first.id}/contacts`, { name: "Tom Tenant", from: "2023-01-01" });
     const office = await logIn(manager, `/app/people/${buildingId}/${first.id}`, {
       viewport: DESK,
     });
     const dialog = office.getByRole("dialog");
+    await button(row(office, "Tom"), "Move to another flat").click();
+    await dialog.getByLabel("New flat").selectOption("M 2");
+    await dialog.getByLabel("Day of the move").fill("2022-01-01");
+    await dialog.getByLabel("No, stays").check();
+    await dialog.getByLabel("access ends at once").check();
+    await button(dialog, "Save").click();
+    await dialog.getByRole("alert").waitFor();
+    expect((await findFlats("M 2"))[0].people).toEqual([]);
+    await button(dialog, "Close").click();
+
     await button(row(office, "Mia"), "Move to another flat").click();
     await dialog.getByLabel("New flat").selectOption("M 2");
     await dialog.getByLabel("Day of the move").fill("2024-01-01");
     await dialog.getByRole("group", { name: "Kim Kid" }).getByLabel("Yes").check();
     expect(await dialog.getByRole("group").count()).toBe(1);
+    await dialog.getByLabel("access ends at once").check();
     await look(office, "move-to-flat");
     await button(dialog, "Save").click();
     await row(office, "Kim Kid").getByText("Moved out").waitFor();
@@ -187,7 +198,7 @@ describeInChromium("adding people to a building", () => {
     await office.goto(`${rest.url}/app/people/${buildingId}/${second.id}`);
     await button(row(office, "Mia"), "Record a move-out").click();
     await dialog.getByLabel("Last day").fill("2025-01-31");
-    await dialog.getByLabel("No, stays").check();
+    await dialog.getByLabel("Yes, on the same day").check();
     await button(dialog, "Save").click();
     await dialog.locator("[name=endsNow][aria-invalid]").waitFor();
     await dialog.getByLabel("access ends at once").check();
@@ -197,11 +208,12 @@ describeInChromium("adding people to a building", () => {
     await link(office, "Mia").click();
     await button(office, "Correct the last day").click();
     await dialog.getByLabel("Last day", { exact: true }).fill("2125-01-31");
+    await dialog.getByRole("group", { name: "Kim Kid" }).getByLabel("Yes").check();
     await button(dialog, "Save").click();
     await row(office, "Mia").getByText("Joined").waitFor();
     expect((await findFlats("M 2"))[0].people).toMatchObject([
       { name: "Mia", to: "2125-01-31" },
-      { name: "Kim Kid", from: "2024-01-01", to: null },
+      { name: "Kim Kid", from: "2024-01-01", to: "2125-01-31" },
     ]);
 
     for (const [name, from] of [
