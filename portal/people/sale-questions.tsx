@@ -41,7 +41,15 @@ export function SaleQuestions(props: {
   );
 }
 
-const Answers = ({ id, kind, unitId, contactId, formerName }: Question): VNode => (
+const Answers = ({
+  id,
+  kind,
+  unitId,
+  unitName,
+  contactId,
+  name,
+  formerName,
+}: Question): VNode => (
   <div class="d-flex flex-wrap gap-2 my-2">
     {kind === "unconfirmed" && contactId && (
       <DialogButton
@@ -55,6 +63,9 @@ const Answers = ({ id, kind, unitId, contactId, formerName }: Question): VNode =
           })
         }
       >
+        <p>
+          {unitName}: {name}
+        </p>
         <SamePersonQuestion question={t.isSamePerson({ name: formerName })} />
       </DialogButton>
     )}

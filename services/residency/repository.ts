@@ -5,6 +5,7 @@ import { isDuplicateKey, makeIndexes } from "#backbone/support";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
 import { type ContactDoc, contactKey, VOUCHED_FILTER } from "./contacts/contacts.ts";
+import { findReplacedPerson } from "./contacts/correct-contact.ts";
 import { ensureDocumentIndexes } from "./documents/store.ts";
 import {
   AlreadyClaimedError,
@@ -278,22 +279,39 @@ export async function saveResidency(
   }
 }
 
+/** Stores the contact, unless its unit already lists that e-mail address or name. */
+export async function addContactOnce(
+  tx: Tx<"residency">,
+  contact: Omit<ContactDoc, "_id">,
+): Promise<void> {
+  await contacts(tx).updateOne(
+    { _id: contactKey(contact) },
+    { $setOnInsert: contact },
+    { upsert: true },
+  );
+}
+
 /**
  * Deletes the unit's contacts that are linked to an ended residency's user, so that the user can't use them to join the
  * unit again. The residency keeps how the person was listed.
  */
 export async function deleteLinkedContacts(
   tx: Tx<"residency">,
-  { _id, unitId, userId }: ResidencyDoc,
+  { _id, unitId, userId, status }: ResidencyDoc,
 ): Promise<void> {
   const contact = await contacts(tx).findOne({ unitId, userId });
   if (!contact) return;
-  const { name = null, email, phone = null } = contact;
+  await contacts(tx).deleteMany({ unitId, userId });
+  const { _id: _, invitation, ...entry } = contact;
+  const { name = null, email, phone = null, createdAt } = entry;
+  const replacedAt = findReplacedPerson(contact)?.replacedAt ?? createdAt;
+  // A seller can have joined as the buyer, if the contact has kept her address. The buyer then stays listed without it.
+  if (status === "revoked" && email && createdAt < replacedAt)
+    return addContactOnce(tx, { ...entry, userId: null, email: null, phone: null });
   await residencies(tx).updateOne(
     { _id },
     { $set: { listedAs: { name, email, phone } } },
   );
-  await contacts(tx).deleteMany({ unitId, userId });
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Changes the first and last day of a residency, when a manager edits them or a resident gives notice. */
 import type { Call, Store, Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import { revise } from "#shared/revise";
 import { loadResidencyView } from "../buildings/place-names.ts";
 import {
@@ -9,7 +10,12 @@ import {
 } from "../errors.ts";
 import { publishStayUpdated } from "../events.ts";
 import { listNextStatuses, type Relation, type ResidencyDoc } from "../model.ts";
-import { loadTimeZone, residencies, saveResidency } from "../repository.ts";
+import {
+  addContactOnce,
+  loadTimeZone,
+  residencies,
+  saveResidency,
+} from "../repository.ts";
 import { approveAndSave } from "./admit.ts";
 import { loadAccounts } from "./claimants.ts";
 import { prepareJoinRequest } from "./claims.ts";
@@ -134,7 +140,7 @@ export async function continueResidency(
 
 /**
  * Corrects the last day of a residency that has ended. No other field can change. If the new day has not passed, or is
- * null, the person gets their access back, unless a manager has revoked it or their account is deleted.
+ * null, the person gets their access and their contact back, unless a manager has revoked it or their account is deleted.
  * @throws IllegalResidencyStepError, StayEmptyError, AlreadyClaimedError
  */
 async function correctLastDay(
@@ -149,6 +155,19 @@ async function correctLastDay(
   const stay = { from: residency.from ?? null, to };
   if (!hasEnded(stay, await loadTimeZone(tx, residency), tx.now)) {
     if (status !== "ended" || !method || isContinued || !hasAccount) throw illegalStep();
+    const { listedAs, buildingId, unitId, userId, relation } = residency;
+    if (listedAs)
+      await addContactOnce(tx, {
+        ...listedAs,
+        ...stay,
+        id: newId(),
+        buildingId,
+        unitId,
+        userId,
+        relation,
+        vouchedBy: actorId,
+        createdAt: tx.now,
+      });
     return continueResidency(tx, residency, { stay, actorId });
   }
   checkDayOrder(stay);

@@ -6,14 +6,16 @@ import { byId, described, Id, nullable, oneOf } from "#shared/fields";
 const SaleQuestionSchema = Type.Object({
   id: Id,
   kind: described(
-    oneOf("unconfirmed", "shared_details", "later_owner"),
-    "`unconfirmed`: a contact got another name and a later first day, and nobody has said whether that was a sale. `shared_details`: a contact has the previous person's e-mail address or phone number. `later_owner`: an owner has no last day, although another owner came later.",
+    oneOf("unconfirmed", "shared_details", "later_owner", "earlier_family"),
+    "`unconfirmed`: a contact got another name and a later first day, and nobody has said whether that was a sale. `shared_details`: a contact has the previous person's e-mail address or phone number. `later_owner`: an owner has no last day, although another owner came later. `earlier_family`: a family member has no last day, although all owners and tenants came later.",
   ),
   unitId: Id,
   unitName: Type.String(),
   name: described(Type.String(), "The later person, who may be the buyer."),
   formerName: described(Type.String(), "The earlier person, who may be the seller."),
-  contactId: nullable(described(Id, "The contact, unless the kind is `later_owner`.")),
+  contactId: nullable(
+    described(Id, "The contact, if the kind is `unconfirmed` or `shared_details`."),
+  ),
   hasJoined: described(Type.Boolean(), "True if somebody has joined as this contact."),
 });
 

@@ -13,7 +13,7 @@ import { JOINED_STATUS_FILTER } from "../residencies/view-person.ts";
 
 type Question = ResultOf<"residency.listSaleQuestions">["items"][number];
 type Draft = Omit<Question, "unitName">;
-type Owner = ResultOf<"residency.occupancy">["people"][number];
+type Person = ResultOf<"residency.occupancy">["people"][number];
 
 const deriveQuestionId = (kind: Question["kind"], personId = ""): string =>
   v5(`${kind}/${personId}`, v5.URL);
@@ -53,15 +53,33 @@ function askAboutPredecessor(contact: ContactDoc): Draft[] {
  * Compares two owners by their first days, or else by when they were added. Somebody who has only joined with a code
  * doesn't count as later, because the billing service takes them for a member of the listed owner's household.
  */
-function cameLater(owner: Owner, first: Owner): boolean {
+function cameLater(owner: Person, first: Person): boolean {
   if (owner.from)
     return first.from ? owner.from > first.from : owner.since >= first.since;
   return !!owner.recordId && owner.since.slice(0, 10) > first.since.slice(0, 10);
 }
 
-const getName = ({ name, knownAs }: Owner): string => name ?? knownAs?.[0] ?? "";
+const getName = ({ name, knownAs }: Person): string => name ?? knownAs?.[0] ?? "";
 
-function askAboutOwners(owners: readonly Owner[], today: string): Draft[] {
+function askAboutPair(
+  kind: "later_owner" | "earlier_family",
+  earlier: Person,
+  later: Person,
+): Draft {
+  const { recordId, userId, unitId } = kind === "later_owner" ? later : earlier;
+  return {
+    id: deriveQuestionId(kind, recordId ?? userId ?? ""),
+    kind,
+    unitId,
+    name: getName(later),
+    formerName: getName(earlier),
+    contactId: null,
+    hasJoined: false,
+  };
+}
+
+function askAboutOwners(people: readonly Person[], today: string): Draft[] {
+  const owners = people.filter(({ relation }) => relation === "owner");
   const [first] = owners
     .filter(({ to }) => to === null)
     .toSorted((a, b) => Number(cameLater(a, b)) - Number(cameLater(b, a)));
@@ -71,15 +89,24 @@ function askAboutOwners(owners: readonly Owner[], today: string): Draft[] {
       (owner) =>
         owner !== first && (owner.to ?? today) >= today && cameLater(owner, first),
     )
-    .map((owner) => ({
-      id: deriveQuestionId("later_owner", owner.recordId ?? owner.userId ?? ""),
-      kind: "later_owner",
-      unitId: owner.unitId,
-      name: getName(owner),
-      formerName: getName(first),
-      contactId: null,
-      hasJoined: false,
-    }));
+    .map((owner) => askAboutPair("later_owner", first, owner));
+}
+
+/** Asks about the family members who were there before all present owners and tenants, such as a seller's partner. */
+function askAboutFamily(people: readonly Person[], today: string): Draft[] {
+  const holders = people.filter(
+    ({ relation, to }) => relation !== "family" && (to ?? today) >= today,
+  );
+  const [holder] = holders;
+  if (!holder) return [];
+  return people
+    .filter(
+      ({ relation, from, to, since }) =>
+        relation === "family" &&
+        to === null &&
+        holders.every((other) => (other.from ?? "") > (from ?? since.slice(0, 10))),
+    )
+    .map((member) => askAboutPair("earlier_family", member, holder));
 }
 
 /** Returns the building's questions that no manager has dismissed. */
@@ -87,31 +114,23 @@ export async function findSaleQuestions(
   { db, call, now }: { db: Db; call: Call; now: Date },
   buildingId: string,
 ): Promise<Question[]> {
-  const [{ timeZone }, contactDocs, joinedOwners] = await Promise.all([
+  const [{ timeZone }, contactDocs, residents] = await Promise.all([
     findBuilding(db, buildingId),
-    contacts(db)
-      .find({
-        buildingId,
-        $or: [{ relation: "owner" }, { "predecessors.0": { $exists: true } }],
-      })
-      .toArray(),
-    residencies(db)
-      .find({ buildingId, status: JOINED_STATUS_FILTER, relation: "owner" })
-      .toArray(),
+    contacts(db).find({ buildingId }).toArray(),
+    residencies(db).find({ buildingId, status: JOINED_STATUS_FILTER }).toArray(),
   ]);
   const accounts = await loadAccounts(
     call,
-    joinedOwners.map(({ userId }) => userId),
+    residents.flatMap(({ userId, relation }) => (relation === "tenant" ? [] : userId)),
   );
-  const owners = mergeOccupants(joinedOwners, contactDocs, accounts).people.filter(
-    ({ relation }) => relation === "owner",
-  );
+  const { people } = mergeOccupants(residents, contactDocs, accounts);
   const today = toLocalDay(now, timeZone);
   const drafts = [
     ...contactDocs.flatMap(askAboutPredecessor),
-    ...[...Map.groupBy(owners, ({ unitId }) => unitId).values()].flatMap((unitOwners) =>
-      askAboutOwners(unitOwners, today),
-    ),
+    ...[...Map.groupBy(people, ({ unitId }) => unitId).values()].flatMap((unitPeople) => [
+      ...askAboutOwners(unitPeople, today),
+      ...askAboutFamily(unitPeople, today),
+    ]),
   ];
   const unitDocs = await units(db)
     .find({ _id: { $in: drafts.map(({ unitId }) => unitId) } })

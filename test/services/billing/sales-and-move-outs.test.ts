@@ -300,6 +300,40 @@ describe("stored records that may hide a sale", () => {
     expect(await house.questions()).toEqual([]);
   });
 
+  it.each([
+    ["the previous person's", [{ name: "Bea", email: null, status: "listed" }]],
+    ["her own", []],
+  ])(
+    "revoking somebody who has joined with %s address leaves the buyer listed only in the first case",
+    async (_, people) => {
+      const isSeller = people.length > 0;
+      const house = await openOverwritten(isSeller ? {} : { replacedAt: new Date(0) });
+      const { id } = await house.claim();
+      await records("revokeResidency", { id, reason: "Sold" });
+      expect(await house.people()).toMatchObject(people);
+      if (isSeller) expect(await house.payers("2025-05")).toEqual(["Bea"]);
+      expect((await house.claim()).status).toBe("pending");
+    },
+  );
+
+  it("a seller's family is listed until they get a last day, but not the buyer's or a tenant's", async () => {
+    const sue = { unit: "1", name: "Sue", relation: "family", from: SAM.from };
+    const [house, letHouse] = [await openWith(SAM), await openWith(SAM)];
+    await house.send([SAM, sue]);
+    await letHouse.send([SAM, sue, TOM]);
+    expect(await house.questions()).toEqual([]);
+    for (const { send, contactId } of [house, letHouse])
+      await send([BEA, { ...sue, name: "Ben", from: BEA.from }], {
+        answers: `${contactId}:sold`,
+      });
+    expect([await house.questions(), await letHouse.questions()]).toMatchObject([
+      [{ kind: "earlier_family", name: "Bea", formerName: "Sue" }],
+      [],
+    ]);
+    await house.send([{ ...sue, to: "2025-03-31" }]);
+    expect(await house.questions()).toEqual([]);
+  });
+
   it("a later owner is listed until a manager dismisses that, but one with the same first day is not", async () => {
     const house = await openWith(SAM, true);
     await house.list(house.unitId, { name: "Sue", from: SAM.from });
@@ -336,6 +370,16 @@ describe("correcting a last day that has ended a residency", () => {
       await expect(correct()).rejects.toMatchObject({ code: "ILLEGAL_RESIDENCY_STEP" });
     },
   );
+
+  it("brings back the listed name and phone number, by which an import finds the person", async () => {
+    const row = { ...SAM, phone: "+4930901820" };
+    const house = await openWith(row, true);
+    billing.users.set(house.userId, { displayName: "S. S.", email: "new@example.com" });
+    await moveOut(house);
+    await records("updateResidency", { id: house.residencyId, to: null });
+    expect(await house.people()).toMatchObject([{ name: "Sam", phone: row.phone }]);
+    expect((await house.send([row])).people).toMatchObject({ added: 0 });
+  });
 
   it.each(["revoked", "deleted"])(
     "gives no access back to somebody whose residency or account was %s",
