@@ -74,7 +74,7 @@ function CaseCard({ item, files }: { item: Case; files: GalleryFile[] }): VNode 
           <Badge tone="info">{t[status]}</Badge>
         )}
       </div>
-      {content.body && (
+      {(content.body || files.length > 0) && (
         <blockquote class="border-start border-3 ps-3">
           {content.title && (
             <a class="fw-semibold" href={`/app/posts/${item.contentId}`}>

@@ -51,6 +51,25 @@ describeInChromium("posts", () => {
     await author.getByLabel("Your comment").waitFor();
   });
 
+  it("a manager sees a reported message that is only a photo", async () => {
+    const bob = await rest.newPerson(admin, "Bob");
+    await rest.moveIn(bob, manager, unitId);
+    await rest.settled();
+    const chat = { buildingId, participantIds: [bob.id] };
+    const path = `/conversations/${(await rest.as(ann).post("/conversations", chat)).body.id}`;
+    const file = await rest.as(ann).call("POST", "/files?name=a.png", PNG);
+    const { body } = await rest.ok(
+      201,
+      rest.as(ann).post(`${path}/messages`, { fileIds: [file.body.id] }),
+    );
+    await rest.ok(
+      201,
+      rest.as(bob).post(`/messages/${body.id}/flags`, { reason: "spam" }),
+    );
+    const office = await logIn(manager, "/app/moderation");
+    await office.locator("blockquote img").waitFor();
+  });
+
   it("caretakers are preselected for a whole staircase, and not for one flat", async () => {
     for (const name of ["B 1", "B 2"])
       await rest.ok(
