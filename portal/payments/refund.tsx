@@ -22,11 +22,15 @@ const explain = texts("payments/refunding/explain");
 
 /**
  * Shows the refunds that are already promised or in progress, so that the manager doesn't refund the same money again.
- * The amount may exceed the rest of the payment, because it can count towards a cancellation's pending refund. The rest
- * is proposed only if there is no such refund, because the manager may mean either.
+ * The amount may exceed the rest of the payment, because it can count towards a cancellation's pending refund. An amount
+ * is proposed only if there is no such refund, because the manager may mean either. It is the rest of the payment, or
+ * what is overpaid of its invoice.
  */
 function RefundAmount(props: { payment: Payment; rest: number; failed: number }): VNode {
-  const { id, currency } = props.payment;
+  const { id, currency, buildingId, subject } = props.payment;
+  const overpaidInvoices = useApi("/invoices", {
+    query: { buildingId, subjectId: subject.id, overpaid: true },
+  });
   return (
     <WhenLoaded query={useApi("/payments/{id}/refund-preview", { path: { id } })}>
       {({ promised, underWay, paidOut = 0, overpaid = 0 }) => (
@@ -47,11 +51,21 @@ function RefundAmount(props: { payment: Payment; rest: number; failed: number })
               {overpaid > 0 && t.overpaid({ sum: formatMoney(overpaid, currency) })}
             </p>
           )}
-          <AmountField
-            currency={currency}
-            initial={promised + underWay > 0 ? undefined : props.rest}
-            max={props.rest + underWay - props.failed}
-          />
+          <WhenLoaded query={overpaidInvoices}>
+            {({ items: [invoice] }) => (
+              <AmountField
+                currency={currency}
+                initial={
+                  promised + underWay > 0
+                    ? undefined
+                    : invoice
+                      ? -invoice.rest
+                      : props.rest
+                }
+                max={props.rest + underWay - props.failed}
+              />
+            )}
+          </WhenLoaded>
         </>
       )}
     </WhenLoaded>
