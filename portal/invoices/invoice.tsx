@@ -7,6 +7,7 @@ import { MarkAsRead } from "../notifications/mark-as-read.ts";
 import { getSubjectPath } from "../notifications/subjects.ts";
 import { FailedRefunds } from "../payments/failed-refunds.tsx";
 import { CardPayments } from "../payments/refund.tsx";
+import { useManagedJob } from "../payments/use-managed-job.ts";
 import { subjectLinkLabels } from "../payments/words.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
@@ -83,6 +84,7 @@ function InvoiceFacts({
 }): VNode {
   const { seller, buyer, issuedAt, dueAt, period, corrects, subject, note } = invoice;
   const zone = useZones()(invoice.buildingId);
+  const job = useManagedJob(invoice);
   return (
     <FactList
       facts={[
@@ -109,7 +111,9 @@ function InvoiceFacts({
         [
           t.subject,
           subject.type !== "invoice" && (
-            <a href={getSubjectPath(subject) ?? ""}>{subjectLinkLabels[subject.type]}</a>
+            <a href={job ? `/app/jobs/${job.id}` : (getSubjectPath(subject) ?? "")}>
+              {subjectLinkLabels[subject.type]}
+            </a>
           ),
         ],
         [t.note, note && <span class="prose">{note}</span>],

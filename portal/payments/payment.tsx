@@ -11,6 +11,7 @@ import { refetchAll, useAction, useApi } from "../api/hooks.ts";
 import { appendPeriod, formatDateTime, formatMoney } from "../language/format.ts";
 import { MarkAsRead } from "../notifications/mark-as-read.ts";
 import { getSubjectPath } from "../notifications/subjects.ts";
+import { useMembers } from "../people/members.ts";
 import { formatTimeRange } from "../rooms/parts.tsx";
 import { RefundTerms } from "../rooms/refund-terms.tsx";
 import { manages, usePerson } from "../shell/person.ts";
@@ -21,6 +22,7 @@ import { ErrorAlert, InputError } from "../ui/problem.tsx";
 import { isOpen, PaymentOutcome } from "./outcome.tsx";
 import { RefundButton } from "./refund.tsx";
 import { StripeForm } from "./stripe-form.tsx";
+import { useManagedJob } from "./use-managed-job.ts";
 import { usePollingWindow } from "./use-polling-window.ts";
 import { explain, subjectLinkLabels, t } from "./words.ts";
 
@@ -49,7 +51,10 @@ export default function PaymentPage({ id }: { id: string }): VNode {
     if (isFinished) void refetchAll();
   }, [paymentQuery.data?.status]);
   const { me, buildings } = usePerson();
-  const backPath = paymentQuery.data && getSubjectPath(paymentQuery.data.subject);
+  const job = useManagedJob(paymentQuery.data);
+  const backPath = job
+    ? `/app/jobs/${job.id}`
+    : paymentQuery.data && getSubjectPath(paymentQuery.data.subject);
   const zone = buildings.find(
     (building) => building.id === paymentQuery.data?.buildingId,
   )?.timeZone;
@@ -60,6 +65,7 @@ export default function PaymentPage({ id }: { id: string }): VNode {
           <Card>
             <MarkAsRead type="payment" ids={[id]} />
             <Purchase payment={payment} zone={zone} />
+            {manages(me, payment.buildingId) && <Payer payment={payment} />}
             <div role="status">
               {isOpen(payment) && isSent && (
                 <p class="alert alert-info">
@@ -95,6 +101,12 @@ export default function PaymentPage({ id }: { id: string }): VNode {
   );
 }
 
+function Payer({ payment: { buildingId, payerId } }: { payment: Payment }): VNode {
+  return (
+    <p>{useMembers(buildingId).data?.find(({ userId }) => userId === payerId)?.label}</p>
+  );
+}
+
 function Purchase({
   payment,
   zone,
@@ -106,12 +118,13 @@ function Purchase({
   const input = { path: { id } };
   const booking = useApi("/bookings/{id}", input, { enabled: type === "booking" }).data;
   const quote = useApi("/quotes/{id}", input, { enabled: type === "quote" }).data;
+  const job = useManagedJob(payment);
   const invoice = useApi("/invoices/{id}", input, { enabled: type === "invoice" }).data;
   return (
     <div class="mb-3">
       <p class="text-body-secondary mb-0">
         {(booking && `${booking.resourceName} · ${formatTimeRange(booking, zone)}`) ??
-          quote?.title ??
+          (quote ?? job)?.title ??
           (invoice &&
             `${appendPeriod(invoice.lines[0]?.text, invoice.period)} · ${invoice.number}`) ??
           "\u00a0"}

@@ -8,9 +8,10 @@ import { ENDED_STATUSES, type JobDoc, viewJob } from "../jobs/model.ts";
 import { jobs } from "../repository.ts";
 
 export const listJobs = implement("marketplace.listJobs", ({ params, actor, store }) => {
-  const { buildingId, status, open } = params;
+  const { buildingId, quoteId, status, open } = params;
   const filter: Filter<JobDoc> = {
     ...buildAccessFilter(actor, buildingId),
+    ...(quoteId !== undefined && { quoteId }),
     ...(status !== undefined && { status }),
     ...(open !== undefined && {
       $and: [{ status: open ? { $nin: ENDED_STATUSES } : { $in: ENDED_STATUSES } }],

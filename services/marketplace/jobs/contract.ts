@@ -166,6 +166,7 @@ export const jobActions = {
     access: "user",
     params: {
       buildingId: Type.Optional(Id),
+      quoteId: Type.Optional(Id),
       status: Type.Optional(JobStatusSchema),
       open: Type.Optional(
         Type.Boolean({

@@ -13,7 +13,7 @@ const ids = async (person: Person, path: string): Promise<string[]> =>
   (await market.ok(200, rest.as(person).get(path))).items.map(({ id }: Body) => id);
 
 describe("marketplace list filters", () => {
-  it("the `open` filter separates ongoing quotes and jobs from finished ones", async () => {
+  it("the `open` filter separates ongoing quotes and jobs from finished ones, and `quoteId` finds a job", async () => {
     const asked = await market.ok(201, market.request(olga, listing));
     const done = await market.booked(olga, pat, listing, time());
     await market.completed(olga, pat, done.id);
@@ -27,6 +27,9 @@ describe("marketplace list filters", () => {
       done.id,
     ]);
     expect(await ids(pat, "/jobs?open=true&status=completed")).toEqual([]);
+    const ofQuote = `/jobs?quoteId=${done.quoteId}`;
+    expect(await ids(manager, `${ofQuote}&buildingId=${buildingId}`)).toEqual([done.id]);
+    expect(await ids(manager, ofQuote)).toEqual([]);
   });
 
   it("mine=true returns only the caller's own provider profile", async () => {
