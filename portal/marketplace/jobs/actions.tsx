@@ -7,7 +7,7 @@ import { api, type Job } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
 import { formatDateTime, formatMoney, toMinorUnits } from "../../language/format.ts";
 import { getCardFormPath } from "../../payments/card-form-path.ts";
-import { usePerson } from "../../shell/person.ts";
+import { manages, usePerson } from "../../shell/person.ts";
 import { ActionButton, type ButtonKind, Spinner } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";
@@ -95,6 +95,11 @@ function CustomerActions({ job }: { job: Job }): VNode {
   );
 }
 
+/** Says who decides a dispute, to somebody who can't. A manager can't if she is one of its sides. */
+export const WhoDecides = ({ job }: { job: Job }): VNode => (
+  <>{manages(usePerson().me, job.buildingId) ? hints.ownDispute : hints.disputed}</>
+);
+
 const DisputeButton = ({ job }: { job: Job }): VNode => (
   <TransitionButton
     job={job}
@@ -103,7 +108,9 @@ const DisputeButton = ({ job }: { job: Job }): VNode => (
     kind="danger"
     reasonLabel={t.whatIsWrong}
   >
-    <p>{hints.disputed}</p>
+    <p>
+      <WhoDecides job={job} />
+    </p>
   </TransitionButton>
 );
 

@@ -16,7 +16,7 @@ import { OrderHistory } from "../history.tsx";
 import { type Party, toParty, useBuildingById } from "../hooks.ts";
 import { formatTimeRange, joinWithDots, ProviderLink } from "../parts.tsx";
 import { terms } from "../words.ts";
-import { JobActions } from "./actions.tsx";
+import { JobActions, WhoDecides } from "./actions.tsx";
 import { TimeProposal } from "./move.tsx";
 import { JobReviews } from "./reviews.tsx";
 import { JobStatus, useIsJobPaid } from "./rows.tsx";
@@ -38,12 +38,13 @@ export default function JobPage({ id }: { id: string }): VNode {
 
 /** Returns a text that tells the user what happens next with the job, if the job's status has such a text. */
 function describeNextStep(
-  { status, payBefore, nextStepAt, from, canDecide }: Job,
+  job: Job,
   party: Party,
   timeZone: string | undefined,
-): string | undefined {
+): ComponentChildren {
+  const { status, payBefore, nextStepAt, from, canDecide } = job;
   const isCustomer = party === "customer";
-  if (status === "disputed") return canDecide ? hints.decide : hints.disputed;
+  if (status === "disputed") return canDecide ? hints.decide : <WhoDecides job={job} />;
   if (status === "payment_pending")
     return isCustomer
       ? hints.pay({ time: formatTime(payBefore ?? from, timeZone) })

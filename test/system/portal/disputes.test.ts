@@ -3,6 +3,7 @@ import { expect, it } from "@jest/globals";
 import { buildOfferLines, buildWorkSlot } from "#harness/market";
 import { allServices } from "#harness/product";
 import { toLocalDay } from "../../../services/billing/books/ledger/calendar.ts";
+import { invoices } from "../../../services/billing/documents/invoices/repository.ts";
 import { BOB } from "../../support/bank-files.ts";
 import { camt, IBAN } from "../../support/camt.ts";
 import { setUpMarketplace } from "../../support/fixtures/marketplace.ts";
@@ -85,11 +86,27 @@ describeInChromium("a job that goes wrong", () => {
     await look(office, "dispute-in-part");
     await submitDialog(office, { Erstattung: "60", Grund: "Nur außen geputzt." });
     await sees(office, "Niemand ist gekommen.");
-    await link(office, "Zahlung").waitFor();
+    await link(office, "Zahlung").click();
+    await sees(office, "Olga");
+    await look(office, "dispute-payment");
+    await office.locator(`.btn[href$="/jobs/${id}"]`).click();
+    await link(office, /^Rechnung/).click();
+    await office.locator(`.facts [href$="/jobs/${id}"]`).waitFor();
     expect(await market.job(olga, id)).toMatchObject({
       status: "completed",
       refundAmount: 6_000,
     });
+  });
+
+  it("the refund dialog of an overpaid invoice proposes the overpaid amount", async () => {
+    await rest.settled();
+    const { _id } = await invoices(
+      till.broker.backbone.database("billing"),
+    ).findOneAndUpdate({ total: 14_000 }, { $inc: { credited: 5_000 } });
+    const page = await open(manager, `/invoices/${_id}`);
+    await press(page, "Erstatten");
+    expect(await page.getByLabel("Betrag").inputValue()).toBe("50,00");
+    await look(page, "dispute-overpaid");
   });
 
   it("a manager chooses a bill's debit, and records what the provider has paid back", async () => {
@@ -128,6 +145,7 @@ describeInChromium("a job that goes wrong", () => {
     await look(page, "dispute-settle");
     await submitDialog(page);
     await market.ok(200, market.step(manager, jobId, "disputed", "Es tropft."));
+    await sees(await open(manager, `/jobs/${jobId}`), "ein anderer Verwalter");
     await market.ok(200, market.step(admin, jobId, "cancelled", "Nicht repariert."));
     await rest.settled();
     await page.reload();

@@ -193,8 +193,11 @@ describeInChromium("room bookings", () => {
     await row(office, "Painting").waitFor({ state: "detached" });
 
     await link(office, "Edit").click();
-    await office.getByLabel("Hours before the start").last().fill("2");
+    await office.getByLabel("Hours before the start").last().fill("48");
     await office.getByLabel("Refund in %").last().fill("50");
+    await button(office, "Save").click();
+    await sees(office, "The cancellation terms contradict each other.");
+    await office.getByLabel("Hours before the start").last().fill("2");
     await button(office, "Save").click();
     await button(office, "Close for a period").waitFor();
     expect((await rest.as(manager).get(`/resources/${room.id}`)).body).toMatchObject({
