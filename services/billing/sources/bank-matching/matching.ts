@@ -6,6 +6,7 @@
 import type { Debt } from "../../books/payers/book.ts";
 import type { TransferDoc } from "../../documents/bank-files/model.ts";
 import { countDaysBetween } from "../../documents/basics/days.ts";
+import { listBillReferences } from "../job-bills/debits.ts";
 import {
   filterNearbyPayments,
   type RecordedPayment,
@@ -113,7 +114,8 @@ export function findRecordedCredit(
 /**
  * Checks whether a debit duplicates a recorded repayment, payout, refund or bill. For a certain duplicate, both the
  * amount and the IBAN must match. A debit without an IBAN can instead match the total of a payout run (one batch of payouts to
- * service providers).
+ * service providers). If the debit has the reference of a bill, only that reference decides, because a firm's bills
+ * often have the same amount.
  */
 export function findRecordedDebit(
   transfer: TransferDoc,
@@ -123,6 +125,13 @@ export function findRecordedDebit(
   const equalPayments = filterNearbyPayments(transfer, recordedPayments).filter(
     (payment) => payment.amount === amount,
   );
+  const references = listBillReferences(transfer.text);
+  if (references.length > 0) {
+    const bill = equalPayments.find(({ reference = "" }) =>
+      references.includes(reference),
+    );
+    return bill && { samePayment: bill };
+  }
   const samePayment = equalPayments.find(({ kind, ibans }) =>
     iban === null ? kind === "payout" && ibans.length === 0 : ibans.includes(iban),
   );

@@ -38,6 +38,8 @@ export interface RecordedPayment extends Static<typeof RecordedPaymentSchema> {
    * automatically.
    */
   isTransfer: boolean;
+  /** The reference of the bill that the payment has paid. */
+  reference?: string;
 }
 
 /**
@@ -170,6 +172,7 @@ async function loadPayoutsAndRefunds(
         currency,
         paidOn = "",
         providerUserId,
+        reference,
       }) => ({
         ...defaults,
         id,
@@ -178,6 +181,7 @@ async function loadPayoutsAndRefunds(
         amount: -paidAmount,
         currency,
         day: paidOn,
+        reference,
         ibans: payees.filter(({ _id }) => _id === providerUserId).map(({ iban }) => iban),
       }),
     ),

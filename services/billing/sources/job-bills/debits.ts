@@ -12,6 +12,13 @@ export const isBankDebit = (buildingId: string, lines: readonly Line[]): boolean
   lines.some(({ account, amount }) => account === outgoing(buildingId) && amount > 0) &&
   !lines.some(({ account }) => account.startsWith("payable:"));
 
+/** Returns the references of bills in a bank transfer's text. A bank may have added spaces to a reference. */
+export const listBillReferences = (text: string): string[] =>
+  text
+    .replace(/\s/g, "")
+    .toUpperCase()
+    .match(/JOB[0-9A-F]{8}/g) ?? [];
+
 /**
  * Builds the job that matches the building's open bills with its bank debits.
  * @param key identifies the change that triggers the job, so that each change creates only one job

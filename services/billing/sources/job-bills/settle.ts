@@ -14,7 +14,12 @@ import { toReplaceOperation } from "../../books/payers/load.ts";
 import { sumAmounts } from "../../documents/bank-files/parsed-statement.ts";
 import { transfers } from "../../documents/bank-files/repository.ts";
 import { payoutAccounts } from "../payouts/repository.ts";
-import { buildMatchBillsJob, hasSubsetWithSum, MATCH_BILLS_JOB_KIND } from "./debits.ts";
+import {
+  buildMatchBillsJob,
+  hasSubsetWithSum,
+  listBillReferences,
+  MATCH_BILLS_JOB_KIND,
+} from "./debits.ts";
 import { BillConfirmedError, BillNotPaidError } from "./errors.ts";
 import {
   type BillDoc,
@@ -210,12 +215,13 @@ async function findMatchingDebit(
   for (const debit of debits) {
     const transfer = await transfers(tx).findOne({ _id: debit.subject.id });
     if (transfer?.status !== "outgoing") continue;
-    const text = transfer.text.replace(/\s/g, "").toUpperCase();
+    const references = listBillReferences(transfer.text);
     // If the transfer's text contains any job's reference, only that reference decides. The IBAN is compared only for a
     // transfer without a reference.
-    const isForThisBill = /JOB[0-9A-F]{8}/.test(text)
-      ? text.includes(bill.reference)
-      : debit.amount === bill.amount && payee !== null && transfer.iban === payee.iban;
+    const isForThisBill =
+      references.length > 0
+        ? references.includes(bill.reference)
+        : debit.amount === bill.amount && payee !== null && transfer.iban === payee.iban;
     const $or = [{ paidBy: debit.entryId }, { "debits.transferId": transfer._id }];
     if (isForThisBill && !(await jobBills(tx).findOne({ $or }))) return debit;
   }
