@@ -25,7 +25,7 @@ export function SettleBillButton({ bill }: { bill: JobBill }): VNode {
           path: { id },
           version,
           body: has("debit")
-            ? { transferIds: getAll("debit") }
+            ? { transferIds: getAll("debit"), isPaidInFull: has("paidInFull") }
             : { paidOn: optional("day") },
         })
       }
@@ -88,6 +88,7 @@ function Debits({ bill: { id, currency } }: { bill: JobBill }): VNode {
           ))
         }
       </PagedList>
+      <CheckField name="paidInFull" label={t.paidInFull} />
     </fieldset>
   );
 }

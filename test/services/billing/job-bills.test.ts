@@ -12,6 +12,7 @@ const rejects = (request, code) => expect(request).rejects.toMatchObject({ code 
 async function openHouse() {
   const house = await billing.openHouse();
   const { id: buildingId, asManager } = house;
+  const firm = newActor("provider", buildingId);
   async function completeJob(amount = 30_000) {
     const [id, time] = [newId(), billing.clock().toISOString()];
     const job = {
@@ -19,7 +20,7 @@ async function openHouse() {
       quoteId: newId(),
       title: "Repair the gate",
       providerId: newId(),
-      providerUserId: newId(),
+      providerUserId: firm.userId,
       customerId: null,
       buildingId,
       ticketId: null,
@@ -65,6 +66,7 @@ async function openHouse() {
   }
   return {
     ...house,
+    firm,
     completeJob,
     debit: (amount, text) =>
       house.upload([{ amount, text, day: billing.day(), direction: "DBIT" }]),
@@ -207,6 +209,42 @@ describe("marking a bill as paid", () => {
     expect(unused).toBe(0);
     await rejects(second.settle({ transferIds: [id] }), "BILL_NOT_DEBITED");
   });
+
+  it("accepts a smaller debit if the manager says that nothing more is owed", async () => {
+    const house = await openHouse();
+    const [bill, other] = [await house.completeJob(), await house.completeJob()];
+    await house.debit("294.00", "Invoice 17, less 2 %");
+    const transferIds = (await bill.listDebits()).map(({ id }) => id);
+    await rejects(bill.settle({ transferIds }), "BILL_NOT_DEBITED");
+    await bill.settle({ transferIds, isPaidInFull: true });
+    await rejects(other.settle({ transferIds, isPaidInFull: true }), "BILL_NOT_DEBITED");
+    expect(await house.balances()).toEqual({
+      outgoing: 59_400,
+      payable: -30_000,
+      bank: -29_400,
+    });
+  });
+
+  it.each([
+    ["its reference", true],
+    ["only the firm's IBAN", false],
+  ])(
+    "is confirmed by a debit with %s, and not by the debit for the firm's other bill",
+    async (_, hasReference) => {
+      const house = await openHouse();
+      const [recorded, other] = [await house.completeJob(), await house.completeJob()];
+      const iban = "DE02120300000000202051";
+      await billing.as(house.firm)("billing.putPayoutAccount", { holder: "Smith", iban });
+      await recorded.settle({ paidOn: billing.day() });
+      const debits = [
+        `${iban},${other.reference}`,
+        hasReference ? `,${recorded.reference}` : `${iban},Invoice 17`,
+      ].map((cells) => `${billing.day()},-300.00,${cells}`);
+      await house.upload(["Date,Amount,IBAN,Reference", ...debits].join("\n"));
+      expect(await other.get()).toMatchObject({ status: "paid" });
+      expect(await house.balances()).toEqual({ outgoing: 60_000, bank: -60_000 });
+    },
+  );
 
   it("counts the cost once in a building without statements, also if a statement follows", async () => {
     const house = await openHouse();

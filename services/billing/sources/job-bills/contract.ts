@@ -109,6 +109,12 @@ export const billActions = {
           description: "The bank debits that have paid the bill.",
         }),
       ),
+      isPaidInFull: Type.Optional(
+        Type.Boolean({
+          description:
+            "True if nothing more is owed although the debits are less than the bill, as after a discount.",
+        }),
+      ),
       paidOn: Type.Optional(
         described(
           Day,

@@ -6,7 +6,7 @@ export const BillNotOpenError = conflict(
 );
 export const BillNotDebitedError = conflict(
   "BILL_NOT_DEBITED",
-  "Which debits have paid the bill? Send transferIds from GET /job-bills/{id}/debits whose unused amounts cover it, or paidOn if no statement reaches the day of the payment.",
+  "Which debits have paid the bill? Send transferIds from GET /job-bills/{id}/debits whose unused amounts cover it (or add isPaidInFull after a discount), or paidOn if no statement reaches the day of the payment.",
 );
 export const BillPaymentDayError = invalid(
   "BILL_PAYMENT_DAY",

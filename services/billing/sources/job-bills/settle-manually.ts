@@ -1,5 +1,6 @@
 /** Settles a bill with the bank debits that a manager has chosen, or with a payment that is on no statement. */
 import type { Tx } from "#backbone";
+import type { ParamsOf } from "#shared/contract";
 import type { DbOrTx } from "#shared/mongo/collection";
 import { toLocalDay } from "../../books/ledger/calendar.ts";
 import { readCalendar } from "../../books/ledger/periods.ts";
@@ -51,6 +52,7 @@ async function settleWithDebits(
   tx: Tx<"billing">,
   bill: BillDoc,
   transferIds: string[],
+  isPaidInFull: boolean,
 ): Promise<BillDoc> {
   const filter = { ...buildCandidateFilter(bill), _id: { $in: transferIds } };
   const chosenDebits = await transfers(tx)
@@ -67,7 +69,8 @@ async function settleWithDebits(
     missing -= amount;
     lastDay = debit.day;
   }
-  if (missing > 0 || chosenDebits.length < new Set(transferIds).size)
+  const isPaid = missing === 0 || (isPaidInFull && debits.length > 0);
+  if (!isPaid || chosenDebits.length < new Set(transferIds).size)
     throw new BillNotDebitedError();
   await transfers(tx).updateMany(filter, { $inc: { turns: 1 } });
   return settleBill(tx, bill, { debits }, lastDay);
@@ -81,12 +84,16 @@ async function settleWithDebits(
 export async function settleManually(
   tx: Tx<"billing">,
   bill: BillDoc,
-  { transferIds, paidOn }: { transferIds?: string[]; paidOn?: string },
+  {
+    transferIds,
+    paidOn,
+    isPaidInFull = false,
+  }: Omit<ParamsOf<"billing.settleJobBill">, "id">,
 ): Promise<BillDoc> {
   const { status, buildingId, orderedOn } = bill;
   if (status !== "open") throw new BillNotOpenError(status);
   if (transferIds && paidOn) throw new BillPaymentDayError();
-  if (transferIds) return settleWithDebits(tx, bill, transferIds);
+  if (transferIds) return settleWithDebits(tx, bill, transferIds, isPaidInFull);
   await lockBankAccount(tx, buildingId);
   const today = toLocalDay(tx.now, (await readCalendar(tx.db, buildingId)).timeZone);
   const day = paidOn ?? today;
