@@ -11,7 +11,7 @@ export interface DeclaredCollection<T extends Document> {
   /** Returns the MongoDB driver's own collection, for use outside of transactions. */
   (db: Db): Collection<T>;
   /** Returns the collection's read methods, for code that runs both inside and outside of transactions. */
-  (source: DbOrTx): Pick<SessionCollection<T>, "find" | "findOne">;
+  (source: DbOrTx): Pick<SessionCollection<T>, "find" | "findOne" | "aggregate">;
   readonly collectionName: string;
 }
 

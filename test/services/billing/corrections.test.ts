@@ -349,6 +349,21 @@ describe("fee runs", () => {
     ]);
   });
 
+  it("answers a repeated request with the same idempotency key as it did the first", async () => {
+    const { asManager, run, draft } = await openWithDrafts();
+    const { planId } = await draft();
+    for (const [action, params] of [
+      ["billing.createRun", { id: planId ?? "", period: "2026-04" }],
+      ["billing.redraftRun", run],
+    ] as const) {
+      const send = () =>
+        asManager(action, params, { meta: { idempotency: { action, key: "1" } } });
+      const first = await send();
+      expect(first).toMatchObject({ planId, drafts: 2 });
+      expect(await send()).toEqual(first);
+    }
+  });
+
   it("rejects drafting while the run is being credited", async () => {
     const { asManager, run, draft } = await openWithDrafts();
     await billing.db

@@ -1,5 +1,5 @@
-import type { Db } from "mongodb";
 import { viewResource } from "#shared/fields";
+import type { DbOrTx } from "#shared/mongo/collection";
 import { invoices } from "../../documents/invoices/repository.ts";
 import type { RunDoc } from "./repository.ts";
 
@@ -16,11 +16,11 @@ interface RunTotals {
  * Returns the API views of the runs, each with the number and total of its drafts and invoices. One query counts them
  * for all runs.
  */
-export async function viewRuns(db: Db, runs: readonly RunDoc[]) {
+export async function viewRuns(source: DbOrTx, runs: readonly RunDoc[]) {
   const isDraft = { $cond: [{ $eq: ["$status", "draft"] }, 1, 0] };
   const isIssued = { $cond: [{ $ne: ["$number", null] }, 1, 0] };
   const sign = { $cond: [{ $eq: ["$kind", "invoice"] }, 1, -1] };
-  const totals = await invoices(db)
+  const totals = await invoices(source)
     .aggregate<RunTotals>([
       { $match: { runId: { $in: runs.map(({ _id }) => _id) } } },
       {

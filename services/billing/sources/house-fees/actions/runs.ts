@@ -1,7 +1,7 @@
-import type { Db } from "mongodb";
 import type { Store, Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import type { DbOrTx } from "#shared/mongo/collection";
 import { findPage } from "#shared/mongo/find-page";
 import { issuingGroup } from "../../../books/issuing/issue.ts";
 import {
@@ -17,8 +17,9 @@ import { beginCrediting, discardAll, redraft } from "../undo-run.ts";
 import { viewRuns } from "../view-runs.ts";
 
 type RunView = Awaited<ReturnType<typeof viewRuns>>[number];
-const viewRun = async (db: Db, run: RunDoc): Promise<RunView> => {
-  const [view] = await viewRuns(db, [run]);
+/** A command calls it inside its transaction, because a repeated request gets the result of that transaction. */
+const viewRun = async (source: DbOrTx, run: RunDoc): Promise<RunView> => {
+  const [view] = await viewRuns(source, [run]);
   if (!view) throw new NotFoundError("The run");
   return view;
 };
@@ -33,10 +34,10 @@ export const createRun = implement(
       params.period,
     );
     const group = `runs of ${plan._id}`;
-    const { run } = await store.inTransaction((tx) => writeRun(tx, chargingContext), {
-      group,
-    });
-    return viewRun(store.db, run);
+    return store.inTransaction(
+      async (tx) => viewRun(tx, (await writeRun(tx, chargingContext)).run),
+      { group },
+    );
   },
 );
 
@@ -70,18 +71,17 @@ async function changeRun(
   { _id, buildingId }: RunDoc,
   change: (tx: Tx<"billing">, run: RunDoc) => Promise<RunDoc>,
 ): Promise<RunView> {
-  const run = await store.inTransaction(
+  return store.inTransaction(
     async (tx) => {
       const currentRun = await runs(tx).findOne({ _id });
       if (!currentRun) throw new NotFoundError("The run");
       checkVersion(currentRun, ifMatch);
-      return change(tx, currentRun);
+      return viewRun(tx, await change(tx, currentRun));
     },
     // Shares a queue with the transactions that issue the building's invoices, so that this change waits for a batch
     // that this node is issuing.
     issuingGroup(buildingId),
   );
-  return viewRun(store.db, run);
 }
 
 /**
