@@ -34,6 +34,8 @@ interface CallState {
   /** The number of running local actions that this call has called. */
   openCalls: number;
   isRunning: boolean;
+  /** The time of `performance.now()` at which the action's handler began. */
+  beganAt?: number;
 }
 
 /**
@@ -70,6 +72,18 @@ export function noteChange(ctx: Context | null | undefined): void {
   getState(ctx).changes.count++;
   // An `after` hook may change something when the action has already set this field.
   if (ctx.meta) delete (ctx.meta as UnchangedMeta).$unchanged;
+}
+
+/**
+ * Counts it as a change if an action has itself used more than half of its time. It may have charged a card meanwhile,
+ * and every repetition would charge the card again, and be just as late.
+ * @param hasKey whether the call has an idempotency key. Without one, a change after the time-out would be repeated
+ */
+export function noteSlowWork(ctx: Context | null | undefined, hasKey: boolean): void {
+  const [beganAt, timeout] = [states.get(ctx)?.beganAt, ctx?.options?.timeout];
+  if (beganAt === undefined || !timeout) return;
+  const usedShare = (performance.now() - beganAt) / timeout;
+  if (usedShare > 0.5 && (hasKey || usedShare < 1)) noteChange(ctx);
 }
 
 /**
@@ -112,6 +126,7 @@ export const trackLocalAction =
     const [state, parent] = [getState(ctx), getParentState(ctx)];
     const { changes } = state;
     state.isRunning = true;
+    state.beganAt = performance.now();
     if (parent) parent.openCalls++;
     const end = <R>(result: R): R => {
       state.isRunning = false;

@@ -1,5 +1,5 @@
 /** Tests that a call whose time is nearly up begins no first transaction, and that all other work still commits. */
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import { ServiceBroker } from "moleculer";
 import { idempotencyMixin, outboxMixin } from "#backbone";
 import { waitFor } from "#harness/waits";
@@ -216,6 +216,26 @@ describe("a late transaction still commits", () => {
     expect(await isStored(id)).toBe(true);
   });
 });
+
+it.each([
+  [0.6, {}, true],
+  [1.1, {}, false],
+  [1.1, { idempotencyKey: newId() }, true],
+])(
+  "after an action has itself used %d of its time, with the meta %j, it commits: %s",
+  async (share, meta, commits) => {
+    const id = newId();
+    const payAndStore = (ctx) => {
+      const now = performance.now() + share * TIMEOUT_S * 1_000;
+      const clock = jest.spyOn(performance, "now").mockReturnValueOnce(now);
+      return store(leave(ctx), id).finally(() => clock.mockRestore());
+    };
+    await call(payAndStore, { meta }).catch((error) =>
+      expect(error).toMatchObject(REJECTED),
+    );
+    expect(await isStored(id)).toBe(commits);
+  },
+);
 
 it("an action that has committed does not pass on a remote action's claim that nothing was changed", async () => {
   const callLate = (ctx) =>
