@@ -4,15 +4,25 @@
  */
 
 import type { Filter } from "mongodb";
-import { blankBody, listPersonalEventTypes } from "../base/contracts/personal.ts";
+import { HEADER } from "../base/amqp/names.ts";
+import {
+  blankBody,
+  findStoredPersonIds,
+  listPersonalEventTypes,
+} from "../base/contracts/personal.ts";
 import type { Registry } from "../base/contracts/registry.ts";
 import { libraryCollection } from "../base/mongo/library-collection.ts";
+import { escapeRegExp } from "../base/util/values/escape-regexp.ts";
 import {
+  ATTEMPTS,
+  type AttemptsEntry,
+  buildAttemptsErasure,
   DEAD_LETTER_CHUNKS,
   DEAD_LETTERS,
   type DeadLetter,
   type DeadLetterChunk,
 } from "../dead-letters/dead-letter.ts";
+import { parseEnvelopeFields } from "../dead-letters/incoming.ts";
 import { eraseResponses } from "../idempotency/blank-answers.ts";
 import { eraseFailedJobs } from "../jobs/failed-jobs.ts";
 import { DELAYED_EVENTS, type DelayedRow } from "../outbox/delayed-events.ts";
@@ -67,18 +77,39 @@ async function eraseDeadLetters(
     eventType: { $in: listPersonalEventTypes(registry) },
   };
   const mayMentionPerson: Filter<DeadLetter> = {
-    $or: [{ body: { $regex: personId } }, { bodyEncoding: { $ne: "utf8" } }],
+    $or: [
+      { body: { $regex: escapeRegExp(personId) } },
+      { bodyEncoding: { $ne: "utf8" } },
+    ],
   };
-  for (const { _id, body, bodyEncoding } of await deadLetters
+  for (const deadLetter of await deadLetters
     .find({ $and: [hasPersonalType, mayMentionPerson] })
     .toArray()) {
+    const { _id, eventType, body, bodyEncoding } = deadLetter;
+    const { version, payload } = parseEnvelopeFields(Buffer.from(body));
+    const stored = { version, payload: Object(payload) };
+    const personIds = findStoredPersonIds(registry.event(eventType), stored);
+    // The search for the id `ana` also finds the events of `joana`, which must stay whole.
+    if (personIds.length > 0 && !personIds.includes(personId)) continue;
     const erasedBody = bodyEncoding === "utf8" ? blankBody(body, registry) : "";
     const bytes = Buffer.byteLength(erasedBody);
     await deadLetters.updateOne(
       { _id },
       // `earlierBodies`, the hashes of the body's earlier versions, is cleared too, because a hash would let somebody
       // verify a guess of the erased data.
-      { $set: { body: erasedBody, bodyEncoding: "utf8", bytes, earlierBodies: [] } },
+      {
+        $set: {
+          body: erasedBody,
+          bodyEncoding: "utf8",
+          bytes,
+          earlierBodies: [],
+          message: "",
+        },
+        $unset: { [`properties.headers.${HEADER.errorMessage}`]: 1 },
+      },
+    );
+    await libraryCollection<AttemptsEntry>(tx, ATTEMPTS).updateMany(
+      ...buildAttemptsErasure(deadLetter),
     );
     await libraryCollection<DeadLetterChunk>(tx, DEAD_LETTER_CHUNKS).deleteMany({
       deadLetterId: _id,

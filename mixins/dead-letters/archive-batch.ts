@@ -6,6 +6,7 @@ import type { ConsumeMessage } from "amqplib";
 import type { ClientSession, Db } from "mongodb";
 import type { Backbone } from "../backbone.ts";
 import { readEventMeta } from "../base/amqp/message.ts";
+import { HEADER } from "../base/amqp/names.ts";
 import { blankBody, findStoredPersonIds } from "../base/contracts/personal.ts";
 import type { Registry } from "../base/contracts/registry.ts";
 import { libraryCollection } from "../base/mongo/library-collection.ts";
@@ -20,7 +21,10 @@ import { toStoredBody, writeChunks } from "./body.ts";
 import { recordDropped } from "./closed.ts";
 import { compareBody, listBodyHashes } from "./compare-body.ts";
 import {
+  ATTEMPTS,
+  type AttemptsEntry,
   type AuditEntry,
+  buildAttemptsErasure,
   DEAD_LETTER_AUDIT,
   DEAD_LETTERS,
   type DeadLetter,
@@ -212,7 +216,7 @@ async function isCorrection(
 }
 
 /**
- * Removes the personal fields from the message's body if the person's data have been erased. This is needed because a
+ * Removes the personal fields and the error messages if the person's data have been erased. This is needed because a
  * message may arrive during or after the deletion of the person's account.
  */
 async function redactIfErased(
@@ -231,8 +235,16 @@ async function redactIfErased(
   }))
     isErased ||= await checkErasedInTransaction(db, session, personId, now);
   if (!isErased) return incomingDeadLetter;
+  await libraryCollection<AttemptsEntry>(db, ATTEMPTS).updateMany(
+    ...buildAttemptsErasure({ ...incomingDeadLetter, replayedAs: [] }),
+    { session },
+  );
+  const { properties } = incomingDeadLetter;
+  const { [HEADER.errorMessage]: _, ...headers } = Object(properties.headers);
   return {
     ...incomingDeadLetter,
+    message: "",
+    properties: { ...properties, headers },
     content: Buffer.from(
       blankBody(incomingDeadLetter.content.toString("utf8"), registry),
     ),

@@ -1,4 +1,5 @@
 /** The documents of the dead-letter archive. Each service stores its dead letters in its own database. */
+import type { Filter, UpdateFilter } from "mongodb";
 import type { RefusalCode } from "../base/amqp/envelope.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
 
@@ -182,3 +183,11 @@ export const listInboxKeys = ({
  */
 export const parseConsumer = (id: string): string | undefined =>
   /^([a-z][\w-]*):[0-9a-z-]+$/i.exec(id)?.[1];
+
+/** Returns the filter and the update that erase the error messages of a dead letter's attempts. They may quote its event. */
+export const buildAttemptsErasure = (
+  deadLetter: Parameters<typeof listInboxKeys>[0],
+): [Filter<AttemptsEntry>, UpdateFilter<AttemptsEntry>] => [
+  { _id: { $in: listInboxKeys(deadLetter) }, "failures.0": { $exists: true } },
+  { $set: { "failures.$[].message": "" } },
+];

@@ -166,7 +166,7 @@ it("after a person's erasure, a copy of the event from before an edit reopens th
   const { id, send, step, discard } = await createDeadLetter("partner.paid", firstFields);
   await step("edit", { payload: { payer: "ilka" } });
   await discard();
-  const def = { personal: { of: "payer", blank: { phone: null } } };
+  const def = { current: "v1", personal: { of: "payer", blank: { phone: null } } };
   const registry = {
     events: () => [{ type: "partner.paid", def }],
     event: () => ({ def }),

@@ -13,14 +13,18 @@ import { libraryGround } from "./ground.ts";
 const defer = deferPerTest();
 const text = Type.String();
 
-it("a name is erased from the outbox and from dead letters of v1, while another person's name stays", async () => {
+it("a name is erased from the outbox, and from dead letters of v1 and their errors, while another person's name stays", async () => {
   const ground = await libraryGround(defer);
   const release = async (announced) => {
     const events = {
       "visitor.announced": announced,
       "user.deleted": event({ userId: text }, { erases: "userId" }),
     };
-    const consumes = { "user.deleted"() {}, "visitor.announced": () => null.gate };
+    const consumes = {
+      "user.deleted"() {},
+      "visitor.announced": ({ payload }) =>
+        Promise.reject(new Error(JSON.stringify(payload))),
+    };
     const contracts = [{ service: "visitors", events, consumes: Object.keys(consumes) }];
     const broker = await ground.start(
       [{ name: "visitors", mixins: [consumerMixin()], consumes }],
@@ -38,7 +42,7 @@ it("a name is erased from the outbox and from dead letters of v1, while another 
     event(v1, { personal: { of: "ownerId", blank: { guestName: "" } } }),
   );
   await first.publish("visitor.announced", { ownerId: "ana", guestName: "Olga" });
-  await first.publish("visitor.announced", { ownerId: "ben", guestName: "Kurt" });
+  await first.publish("visitor.announced", { ownerId: "joana", guestName: "Kurt" });
   await first.broker.stop();
 
   const older = olderVersion(v1, ({ ownerId, guestName }) => ({
@@ -55,8 +59,13 @@ it("a name is erased from the outbox and from dead letters of v1, while another 
     const copies = await ground.all("visitors", name, { eventType: "visitor.announced" });
     expect(copies.map(({ body }) => JSON.parse(body))).toMatchObject([
       { version: "v2", payload: { hostId: "ana", visitorName: "" } },
-      { version: "v1", payload: { ownerId: "ben", guestName: "Kurt" } },
+      { version: "v1", payload: { ownerId: "joana", guestName: "Kurt" } },
     ]);
     expect(JSON.stringify(copies)).not.toContain("Olga");
+  }
+  await second.publish("visitor.announced", { hostId: "ana", visitorName: "Olga" });
+  for (const name of ["dead_letters", "attempts"]) {
+    const stored = JSON.stringify(await ground.all("visitors", name));
+    expect(stored.match(/Olga|Kurt/g)).toEqual(expect.arrayOf("Kurt"));
   }
 });
