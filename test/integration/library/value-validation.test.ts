@@ -148,10 +148,11 @@ it("a mixin's handlers receive their events, unless the service overrides them",
 
 it("two mixins with a handler for one event type are an error, unless the service has its own", () => {
   const mixins = [consumerMixin(), ...[1, 2].map(() => ({ consumes: { "a.b"() {} } }))];
-  const create = (consumes) => () =>
-    ground.create().createService({ name: "twice", mixins, consumes });
-  expect(create({})).toThrow("Two mixins of twice consume a.b");
-  expect(create({ "a.b"() {} })).not.toThrow();
+  const create = (own) => () =>
+    ground.create().createService({ name: "twice", mixins, ...own });
+  for (const own of [{}, { consumes: {} }])
+    expect(create(own)).toThrow("Two mixins of twice consume a.b");
+  expect(create({ consumes: { "a.b"() {} } })).not.toThrow();
 });
 
 it("a `handleAll` handler gets the events of one aggregate in one call", async () => {
