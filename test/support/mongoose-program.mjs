@@ -134,6 +134,9 @@ test("every Mongoose write method commits or rolls back together with the transa
   assert.equal((await listEvents("all.written")).length, 1);
 });
 
+test("the adapter rejects removeMany without a filter", () =>
+  assert.rejects(posts.adapter.removeMany(undefined), /undefined as its filter/));
+
 test("an import from an iterator keeps its rows if the adapter writes after an insert through tx", async () => {
   const titles = ["a", "b"].values();
   await transact(async (tx) => {

@@ -5,6 +5,7 @@
  * The class has no `#private` members, because Moleculer clones the adapter with the service's schema, which would lose
  * them. The generic overloads exist only to match moleculer-db's type `DbAdapter`, whose methods never return null.
  */
+
 import type { Service, ServiceBroker } from "moleculer";
 import MongoDbAdapter from "moleculer-db-adapter-mongo";
 import {
@@ -19,6 +20,7 @@ import {
   type Sort,
 } from "mongodb";
 import { normalizeServiceName } from "../../base/contracts/schema/checked-action.ts";
+import { checkWriteFilter } from "../../base/mongo/filters.ts";
 import { SetupError } from "../../base/util/errors/setup-error.ts";
 import { rejectUnknownOptions } from "../../base/util/errors/unknown-options.ts";
 import { getField } from "../../base/util/values/get-field.ts";
@@ -191,6 +193,7 @@ export class OutboxAdapter extends BaseAdapter {
   }
   /** Deletes the matching entities, publishes one event for each, and returns their number. */
   async removeMany(query: Document): Promise<number> {
+    checkWriteFilter(query, this.service.name);
     const docs = await changeEntities(this.service, "removed", async (session) => {
       const matchedDocs = await this.collection.find(query, { session }).toArray();
       await this.collection.deleteMany(

@@ -376,3 +376,10 @@ it("a function runs once if it uses adapters in parallel after an insert, and tx
   });
   expect([count, runs]).toEqual([1, 1]);
 });
+
+it("removeMany rejects an undefined filter, and removes every entity with an empty one", async () => {
+  const { adapter } = await startProducts();
+  await adapter.insert({ name: "Lamp" });
+  await expect(adapter.removeMany(undefined)).rejects.toThrow("undefined as its filter");
+  expect(await adapter.removeMany({})).toBe(1);
+});

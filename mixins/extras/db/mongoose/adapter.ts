@@ -5,8 +5,10 @@
  * The class has no `#private` members, because Moleculer clones the adapter with the service's schema, which would lose
  * them. The generic overloads exist only to match moleculer-db's type `DbAdapter`, whose methods never return null.
  */
+
 import type { Service, ServiceBroker } from "moleculer";
 import type { Document } from "mongodb";
+import { checkWriteFilter } from "../../../base/mongo/filters.ts";
 import { mongooseEnabledClients } from "../../../base/mongo/scope.ts";
 import { SetupError } from "../../../base/util/errors/setup-error.ts";
 import { escapeRegExp } from "../../../base/util/values/escape-regexp.ts";
@@ -177,6 +179,7 @@ export class MongooseOutboxAdapter {
   }
   /** Deletes the matching entities, publishes one event for each, and returns their number. */
   async removeMany(query: Document): Promise<number> {
+    checkWriteFilter(query, this.service.name);
     const removedEntities = await changeEntities(this.service, "removed", async () => {
       const entities = await this.find({ query });
       await this.model
