@@ -182,6 +182,7 @@ export const tickets = defineContract({
           nullable(described(Time, "When the staff will come. null removes the visit.")),
         ),
         isEmergency,
+        toFormerReporter,
       },
       result: TicketSchema,
       rest: {

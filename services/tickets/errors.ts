@@ -14,7 +14,7 @@ export const DangerOpenError = conflict(
 );
 export const ReadersUnclearError = invalid(
   "READERS_UNCLEAR",
-  "A reporter has moved out, and has written since. Should they read this comment? Send toFormerReporter as true or false.",
+  (question: string) => `A reporter has moved out. ${question}`,
   at("/toFormerReporter", "is required"),
 );
 export const NotYourStepError = forbidden(

@@ -532,7 +532,10 @@ export interface CommentDoc extends ResourceDoc {
 }
 
 export type TicketChanges = Partial<
-  Pick<TicketDoc, Exclude<keyof ParamsOf<"tickets.update">, "id" | "isEmergency">>
+  Pick<
+    TicketDoc,
+    Exclude<keyof ParamsOf<"tickets.update">, "id" | "isEmergency" | "toFormerReporter">
+  >
 >;
 
 /**

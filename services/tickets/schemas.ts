@@ -87,7 +87,7 @@ export const IgnoredFlag = Type.Optional(
 export const toFormerReporter = Type.Optional(
   Type.Boolean({
     description:
-      "True if reporters who have moved out read this too. Only staff can decide that, and must say true or false for a comment once such a reporter has written.",
+      "True if reporters who have moved out read this too. Only staff can decide that, and must say true or false for a comment once such a reporter has written. A new title or description needs true.",
   }),
 );
 const hasWrittenSinceLeaving = Type.Optional(

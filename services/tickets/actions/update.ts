@@ -5,7 +5,9 @@ import { toReportedDanger } from "#shared/danger/kinds";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
 import { detectDangers } from "../danger.ts";
+import { ReadersUnclearError } from "../errors.ts";
 import { publishUpdated } from "../events.ts";
+import { getLeavingTime } from "../former-reporter.ts";
 import { update as decide, type TicketChanges, type TicketDoc } from "../model.ts";
 import { loadTicketNames } from "../names.ts";
 import { buildLeavingFields, loadHomeIds } from "../reporter-home.ts";
@@ -22,7 +24,7 @@ import { copyVisitToDuplicates } from "../visit.ts";
 
 export const update = implement("tickets.update", async (context) => {
   const { params, actor, ifMatch, store } = context;
-  const { id, isEmergency, visitAt, ...fields } = params;
+  const { id, isEmergency, visitAt, toFormerReporter, ...fields } = params;
   const changes: TicketChanges = {
     ...fields,
     ...(visitAt !== undefined && {
@@ -37,15 +39,19 @@ export const update = implement("tickets.update", async (context) => {
         ...(changes.unitId &&
           buildLeavingFields(ticket, homeIds, tx.now, { unitId: changes.unitId })),
       };
+      const isSameText =
+        next.title === ticket.title && next.description === ticket.description;
+      const isByStaff = isStaffOf(actor, ticket.buildingId);
+      if (!isSameText && isByStaff && getLeavingTime(next) && !toFormerReporter)
+        throw new ReadersUnclearError(
+          "They would read the new title and description. Send toFormerReporter as true, or write a comment instead.",
+        );
       if (isEmergency === false)
         return { ...next, deniedDangers: detectDangers(next).map(toReportedDanger) };
       // `deniedDangers` records the author's statement that nobody is in danger. The statement applies only to the text
       // it was made for, so a change of the text clears it. Edits by staff keep it, so that correcting a typo does not
       // cause an alarm.
-      const isSameText =
-        next.title === ticket.title && next.description === ticket.description;
-      const keepsNoDangerStatement =
-        !isEmergency && (isSameText || isStaffOf(actor, ticket.buildingId));
+      const keepsNoDangerStatement = !isEmergency && (isSameText || isByStaff);
       return keepsNoDangerStatement ? next : { ...next, deniedDangers: null };
     };
     const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, change);

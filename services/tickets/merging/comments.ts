@@ -57,7 +57,9 @@ export async function sendComment(
     (member) => getLeavingTime(member) && member.hasWrittenSinceLeaving,
   );
   if (isByStaff && hasFormerWritten && toFormerReporter === undefined)
-    throw new ReadersUnclearError();
+    throw new ReadersUnclearError(
+      "They have written since. Should they read this comment? Send toFormerReporter as true or false.",
+    );
   copyToDuplicates(tx, comment, duplicates, actor.userId);
 }
 

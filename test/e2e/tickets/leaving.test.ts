@@ -110,6 +110,22 @@ it("a former tenant keeps the earlier conversation and the status, and gets only
   await say(cat, "Welcome back.");
 });
 
+it("staff change the text of a former tenant's ticket only if they say that he may read it", async () => {
+  await begin();
+  const { ann, cat } = cast;
+  const ticket = await report(ann, "A");
+  const edit = (who, body) => call(who, "PATCH", ticket.path, body);
+  await edit(cat, { title: "Kitchen tap" });
+  await moveOut(ann);
+  await expect(edit(cat, { description: "Key in the flowerpot." })).rejects.toThrow(
+    "READERS_UNCLEAR",
+  );
+  await edit(cat, { title: "Kitchen tap", priority: "low" });
+  await edit(cat, { title: "Kitchen sink", toFormerReporter: true });
+  expect(await readAll(ann, ticket)).not.toContain("flowerpot");
+  expect((await get(ann, ticket.path)).title).toBe("Kitchen sink");
+});
+
 it("staff are asked about a duplicate's former tenant who has written, and can answer him on the main ticket", async () => {
   await begin();
   const { ann, nia, cat } = cast;
