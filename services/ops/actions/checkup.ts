@@ -6,10 +6,9 @@ export const startCheckup = implement(
   async ({ params: { greet }, deps, store }) => {
     if (deps.isProduction) throw new NotFoundError("The route");
     const checkupId = newId();
-    const eventId = await store.inTransaction(async (tx) => {
+    return store.inTransaction(async (tx) => {
       const aggregate = { aggregateId: checkupId, aggregateVersion: 1 };
-      return tx.publish("checkup.started", { checkupId, greet }, aggregate);
+      return { eventId: tx.publish("checkup.started", { checkupId, greet }, aggregate) };
     });
-    return { eventId };
   },
 );

@@ -3,7 +3,8 @@
  * Each route needs a row in test/support/rows/, or the test fails. A row lists the status that each caller gets for a
  * valid request about building A, where `ok` means any 2xx.
  * The matrix also verifies the OpenAPI document: the TypeScript client sends each request as the document describes it,
- * and each response must match the document.
+ * and each response must match the document. One allowed request to each route is repeated with its `Idempotency-Key`,
+ * and must get the same response.
  */
 
 import { beforeAll, describe, expect, it } from "@jest/globals";
@@ -15,6 +16,7 @@ import { contracts } from "../../../services/contracts.ts";
 import {
   buildRoutes,
   type Route,
+  supportsIdempotencyKey,
   supportsIfMatch,
 } from "../../../services/gateway/routes.ts";
 import { buildClient, documentedCalls } from "../../support/fixtures/client.ts";
@@ -47,6 +49,8 @@ const isObserverRoute = ({ method, path, action }: Route): boolean =>
   !["notifications.listDeliveries", "notifications.listDisabledAddresses"].includes(
     action,
   );
+
+const parseBody = (body: Buffer) => JSON.parse(body.toString() || "null");
 
 const client = await buildClient();
 
@@ -136,6 +140,14 @@ describe("authorization matrix", () => {
     });
     const getOutcome = (actor: ActorName): string =>
       row.gets === PUBLIC ? PUBLIC : String(findOutcome(row.gets, actor));
+    const allowed = ACTORS.find((actor) => getOutcome(actor) === "ok");
+
+    /** Repeats a request with its idempotency key. A secret is shown only once, so its route rejects the repetition. */
+    async function expectSameResponse(asked, as, headers, firstBody) {
+      const { status, body } = await send(route, asked, as, headers);
+      if (route.def.rest?.shownOnce) expect(status).toBe(409);
+      else expect(parseBody(body)).toEqual(parseBody(firstBody));
+    }
 
     it.each(ACTORS.map((actor) => [actor, getOutcome(actor)] as const))(
       "the caller %s gets the result %s",
@@ -148,8 +160,12 @@ describe("authorization matrix", () => {
         const asked = await (changesNothing
           ? sharedRequest()
           : buildRequest(row, person));
-        const { status, problem } = await send(route, asked, as);
+        const isRepeated =
+          actor === allowed && supportsIdempotencyKey(route) && !row.ends;
+        const headers = isRepeated ? { "idempotency-key": route.action } : {};
+        const { status, problem, body } = await send(route, asked, as, headers);
         expect(status).toBeLessThan(500);
+        if (isRepeated) await expectSameResponse(asked, as, headers, body);
         if (outcome === PUBLIC)
           expect(["UNAUTHENTICATED", "FORBIDDEN", "NOT_FOUND"]).not.toContain(
             problem?.code,
@@ -184,7 +200,6 @@ describe("authorization matrix", () => {
       });
 
     // The next tests use an authorized caller to check the HTTP features that the OpenAPI document lists for the route.
-    const allowed = ACTORS.find((actor) => getOutcome(actor) === "ok");
     if (allowed && supportsIfMatch(route))
       it(`returns 412 when ${allowed} sends If-Match with a wrong version`, async () => {
         const { status, problem } = await send(

@@ -49,10 +49,11 @@ export const changeEmail = implement("iam.changeEmail", async (context) => {
  */
 export const replaceEmail = implement(
   "iam.replaceEmail",
-  async ({ params: { id, email }, store }) => {
-    await store.inTransaction((tx) => startEmailChange(tx, id, email, true));
-    return {};
-  },
+  ({ params: { id, email }, store }) =>
+    store.inTransaction(async (tx) => {
+      await startEmailChange(tx, id, email, true);
+      return {};
+    }),
 );
 
 /**
