@@ -251,15 +251,17 @@ describeInChromium("the portal's accessibility", () => {
   });
 
   it("a message that asks for an action stays until it is dismissed", async () => {
-    const page = await logIn(ann, "/app/settings/security");
+    const neo = await rest.newPerson(admin, "Neo");
+    const page = await logIn(neo, "/app/settings/security");
+    const request = "Log in with your new password.";
     await page.clock.install();
-    await page.getByRole("button", { name: /^Change .*address/ }).click();
-    await page.locator("dialog [type=email]").fill("ann.new@example.com");
-    await page.locator("dialog [type=password]").fill(ann.password);
+    await button(page, "Change the password").click();
+    await page.locator("dialog [name=currentPassword]").fill(neo.password);
+    await page.locator("dialog [name=password]").fill("seven quiet owls in a barn");
     await submitDialog(page);
-    await hears(page, "Open both.");
+    await hears(page, request);
     await page.clock.fastForward(60_000);
     await button(page.getByRole("status"), "Close").click();
-    await page.getByText("Open both.").waitFor({ state: "detached" });
+    await page.getByText(request).waitFor({ state: "detached" });
   });
 });
