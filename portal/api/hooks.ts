@@ -13,6 +13,7 @@ import {
 import { useRef, useState } from "preact/hooks";
 import { api, type Input, type Path, type ResponseBody } from "./api.ts";
 import { runUserAction } from "./idempotency-keys.ts";
+import { invalidate } from "./invalidate.ts";
 
 // TanStack Query assumes that it starts online. If the page is opened offline, it would miss the reconnection, so we
 // set the real state.
@@ -34,7 +35,7 @@ export const queryClient: QueryClient = new QueryClient({
 });
 
 /** Marks all cached queries as stale, and refetches those that are on screen. */
-export const refetchAll = (): Promise<void> => queryClient.invalidateQueries();
+export const refetchAll = (): Promise<void> => invalidate(queryClient);
 
 export interface QueryOptions<T> {
   /** Set it to false to postpone the request. */

@@ -4,6 +4,7 @@
  */
 import { changes } from "../../clients/typescript/src/index.ts";
 import { queryClient } from "./hooks.ts";
+import { invalidate } from "./invalidate.ts";
 import { electLeader } from "./leader.ts";
 import { pause } from "./pause.ts";
 import { getAccessToken } from "./session.ts";
@@ -25,7 +26,7 @@ export function followChanges(signal: AbortSignal): void {
     isScheduled = true;
     setTimeout(() => {
       isScheduled = false;
-      void queryClient.invalidateQueries({
+      void invalidate(queryClient, {
         predicate: ({ queryKey, state }) =>
           state.status === "error" || !UNSTREAMED_PATHS.includes(queryKey[0]),
         // A hidden tab only marks its data as stale, and refetches when it becomes visible again.

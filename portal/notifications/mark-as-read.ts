@@ -2,6 +2,7 @@ import { useIsFetching } from "@tanstack/preact-query";
 import { useEffect, useRef } from "preact/hooks";
 import { api } from "../api/api.ts";
 import { queryClient, useApi } from "../api/hooks.ts";
+import { invalidate } from "../api/invalidate.ts";
 
 const MAX_SUBJECTS = 100;
 const NEWS_PATHS: readonly unknown[] = [
@@ -47,7 +48,7 @@ export function MarkAsRead({
     if (updated === 0) return;
     // Another notification may arrive before the count is refetched, and leave the count as it was.
     handledCount.current = undefined;
-    await queryClient.invalidateQueries({
+    await invalidate(queryClient, {
       predicate: ({ queryKey }) => NEWS_PATHS.includes(queryKey[0]),
     });
   }
