@@ -6,6 +6,7 @@ import { WITHOUT_DEADLINE } from "#backbone/support";
 import type { DomainMigration } from "#shared/domain/parts";
 import { attachments } from "../attachments.ts";
 import { getLeavingTime } from "../former-reporter.ts";
+import { history } from "../history.ts";
 import { noteMessageOfFormerReporter } from "../reporter-home.ts";
 import { comments, tickets } from "../repository.ts";
 
@@ -22,7 +23,13 @@ export const noteFormerReportersMessages: DomainMigration<"tickets"> = async (
     const since = { ticketId, createdAt: { $gt: leftAt } };
     const message =
       (await comments(db).findOne({ ...since, authorId: reporterId })) ??
-      (await attachments(db).findOne({ ...since, uploaderId: reporterId }));
+      (await attachments(db).findOne({ ...since, uploaderId: reporterId })) ??
+      (await history(db).findOne({
+        ticketId,
+        at: { $gt: leftAt },
+        actorId: reporterId,
+        reason: { $ne: null },
+      }));
     if (message)
       await store.inTransaction((tx) => noteMessageOfFormerReporter(tx, ticket));
   }

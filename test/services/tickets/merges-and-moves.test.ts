@@ -334,14 +334,21 @@ describe("the mark that the reporter has moved out", () => {
   );
 
   it.each([
-    ["after", -DAY_MS, "READERS_UNCLEAR"],
-    ["only before", DAY_MS, undefined],
+    ["a comment", "after", "READERS_UNCLEAR"],
+    ["a comment", "only before", undefined],
+    ["a reason to reopen", "after", "READERS_UNCLEAR"],
+    ["a reason to reopen", "only before", undefined],
   ])(
-    "decides whether staff are asked who reads their reply, if the reporter wrote %s the move-out under an earlier release",
-    async (_, leftInMs, code) => {
-      const { id, reporter } = await report();
-      await tickets.as(reporter)("tickets.createComment", { id, body: "I object." });
-      const residencyCheckedAt = later(new Date(), leftInMs);
+    "decides whether staff are asked who reads their reply, if the reporter wrote %s %s the move-out under an earlier release",
+    async (message, when, code) => {
+      const ticket = await report();
+      const { id, reporter } = ticket;
+      await resolve(ticket);
+      const send = tickets.as(reporter);
+      if (message === "a comment")
+        await send("tickets.createComment", { id, body: "I object." });
+      else await send("tickets.transition", { id, to: "open", reason: "I object." });
+      const residencyCheckedAt = later(new Date(), when === "after" ? -DAY_MS : DAY_MS);
       await stored.updateOne(
         { _id: id },
         { $set: { reporterLeft: true, residencyCheckedAt } },
