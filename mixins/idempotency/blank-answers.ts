@@ -5,6 +5,7 @@
 import type { Db } from "mongodb";
 import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { escapeRegExp } from "../base/util/values/escape-regexp.ts";
+import { isId } from "../base/util/values/ids.ts";
 import { ERASED, type ErasedDoc } from "../outbox/erased-people.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { ERASED_RESPONSE, IDEMPOTENCY, type ResponseDoc } from "./answer.ts";
@@ -12,15 +13,18 @@ import { ERASED_RESPONSE, IDEMPOTENCY, type ResponseDoc } from "./answer.ts";
 const PENDING_ERASURE = { answersWait: true } as const;
 
 /**
- * Returns the strings that identify a person in the JSON of a response. Values other than the id include their quotes,
- * so that `an@example.com` does not match `dan@example.com`.
+ * Returns the regular expressions that find a person in the JSON of a response. An id that is no UUID must be a whole
+ * word, so that `ana` does not match `joana`. A word may follow an escape such as `\n` or `%2F`. Other values include
+ * their quotes, so that `an@example.com` does not match `dan@example.com`.
  */
-const listSearchTerms = ({
+const listSearchPatterns = ({
   _id,
   naming: identifyingValues = [],
 }: ErasedDoc): string[] => [
-  _id,
-  ...identifyingValues.map((text) => JSON.stringify(text)),
+  isId(_id)
+    ? _id
+    : String.raw`(?<=^|[^a-zA-Z0-9]|\\[nrt]|%[0-9A-F]{2})${escapeRegExp(_id)}(?![a-zA-Z0-9])`,
+  ...identifyingValues.map((text) => escapeRegExp(JSON.stringify(text))),
 ];
 
 /**
@@ -56,8 +60,8 @@ export async function eraseResponses(db: Db): Promise<void> {
   const erasedPeople = libraryCollection<ErasedDoc>(db, ERASED);
   for (const person of await erasedPeople.find(PENDING_ERASURE).toArray()) {
     const { _id } = person;
-    const mentionFilters = listSearchTerms(person).map((term) => ({
-      answer: { $regex: escapeRegExp(term) },
+    const mentionFilters = listSearchPatterns(person).map(($regex) => ({
+      answer: { $regex },
     }));
     await libraryCollection<ResponseDoc>(db, IDEMPOTENCY).updateMany(
       { $or: [{ actorId: _id }, ...mentionFilters] },
@@ -78,5 +82,7 @@ export async function mentionsErasedPerson(db: Db, answer: string): Promise<bool
   const pendingPeople = await libraryCollection<ErasedDoc>(db, ERASED)
     .find(PENDING_ERASURE)
     .toArray();
-  return pendingPeople.flatMap(listSearchTerms).some((term) => answer.includes(term));
+  return pendingPeople
+    .flatMap(listSearchPatterns)
+    .some((pattern) => new RegExp(pattern).test(answer));
 }

@@ -10,6 +10,7 @@ import {
 import {
   blankAnswersWith,
   eraseResponses,
+  mentionsErasedPerson,
 } from "../../../mixins/idempotency/blank-answers.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
@@ -45,3 +46,26 @@ it.each([[[]], [["ada@example.com"]]])(
     });
   },
 );
+
+it("an id is found as a whole word, and a UUID anywhere", async () => {
+  const schema = { name: "shop", mixins: [outboxMixin()] };
+  const { db, stop } = await isolate(schema, { mongoUrl: testServers().mongoUrl });
+  defer(stop);
+  const uuid = crypto.randomUUID();
+  const erased = ["ana", "/users/ana?tab=1", "to\nana", "users%2Fana", 42, `x${uuid}`];
+  const kept = ["joana", "anatol", 1425];
+  const docs = [...erased, ...kept].map((value, _id) => ({
+    _id,
+    answer: JSON.stringify(value),
+  }));
+  await responseCollection(db).insertMany(docs);
+  await db
+    .collection("erased_people")
+    .insertMany(["ana", "42", uuid].map((_id) => ({ _id, answersWait: true })));
+  for (const { _id, answer } of docs)
+    expect(await mentionsErasedPerson(db, answer)).toBe(_id < erased.length);
+  await eraseResponses(db);
+  expect(
+    await responseCollection(db).distinct("_id", { answer: ERASED_RESPONSE }),
+  ).toEqual([...erased.keys()]);
+});
