@@ -38,6 +38,11 @@ export async function erasePerson(
   await rememberErased(tx, personId);
   await eraseOutboxRows(tx, registry, personId);
   await eraseDeadLetters(tx, registry, personId);
+  // An event that has succeeded at a later attempt has no dead letter, but its errors are stored too.
+  libraryCollection<AttemptsEntry>(tx, ATTEMPTS).later.updateMany(
+    { people: personId },
+    { $set: { "failures.$[].message": "" } },
+  );
   eraseFailedJobs(tx, personId);
   // Erase the stored responses of idempotent requests after the commit. An error is ignored, because a periodic cleanup
   // repeats this.

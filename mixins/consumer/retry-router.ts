@@ -11,6 +11,8 @@ import { type Failure, failureHeaders } from "../base/amqp/delivery.ts";
 import type { Refusal } from "../base/amqp/envelope.ts";
 import { HEADER, type QueueNames } from "../base/amqp/names.ts";
 import type { SendCopy } from "../base/amqp/send-copy.ts";
+import { findPersonIds } from "../base/contracts/personal.ts";
+import type { Registry } from "../base/contracts/registry.ts";
 import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { bookkeeping } from "../base/util/errors/failure.ts";
 import { RecordedError, toErrorReport } from "../base/util/errors/report.ts";
@@ -23,6 +25,7 @@ import {
   type FailedAttempt,
 } from "../dead-letters/dead-letter.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
+import { isErased } from "../outbox/erased-people.ts";
 import type { RecordedAttempts } from "./delivery-steps.ts";
 import type { NextStep } from "./retry-policy.ts";
 import type { ConsumerContext, WorkItem } from "./work-item.ts";
@@ -32,8 +35,10 @@ export class RetryRouter {
   readonly #db: Db;
   readonly #sendCopy: SendCopy;
   readonly #queues: QueueNames;
+  readonly #registry: Registry;
   constructor({ service, db, backbone }: ConsumerContext, sendCopy: SendCopy) {
     this.#queues = backbone.settings.queues;
+    this.#registry = backbone.registry;
     this.#service = service;
     this.#db = db;
     this.#sendCopy = sendCopy;
@@ -119,9 +124,21 @@ export class RetryRouter {
   ): Promise<number> {
     const { event, state } = item;
     const failure = { attempt, episode: state.episode, at: now, ...toErrorReport(error) };
+    const people = findPersonIds(
+      this.#registry.event(event.eventType)?.def,
+      event.payload,
+    );
+    // The message may quote the payload, and the event may arrive after the erasure of its person.
+    for (const id of people)
+      if (await bookkeeping("Reading the erased people", isErased(this.#db, id)))
+        failure.message = "";
     const update = this.#attemptsCollection().findOneAndUpdate(
       { _id: inboxKey(this.#service, event.eventId) },
-      { ...this.#buildLastSeenUpdate(event, now), $push: { failures: failure } },
+      {
+        ...this.#buildLastSeenUpdate(event, now),
+        $push: { failures: failure },
+        ...(people.length > 0 && { $addToSet: { people: { $each: people } } }),
+      },
       {
         upsert: true,
         returnDocument: "after",

@@ -33,6 +33,8 @@ export interface AttemptsEntry {
   at: Date;
   /** The same time as `at`, but taken from MongoDB's clock. Documents of earlier releases don't have it. */
   seenAt?: Date;
+  /** The ids of the people whose deletion erases the failures' messages. Documents of earlier releases don't have it. */
+  people?: string[];
   failures: FailedAttempt[];
 }
 

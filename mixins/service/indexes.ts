@@ -105,6 +105,7 @@ export async function ensureBackboneIndexes(
     ]),
     makeIndexes(libraryCollection(db, ATTEMPTS), [
       buildTtlIndex("consumer", inboxDays * DAY_S),
+      { key: { people: 1 }, partialFilterExpression: { people: { $exists: true } } },
     ]),
     makeIndexes(libraryCollection(db, DEAD_LETTERS), [
       { key: { status: 1, consumer: 1, eventType: 1, _id: 1 } },

@@ -69,3 +69,41 @@ it("a name is erased from the outbox, and from dead letters of v1 and their erro
     expect(stored.match(/Olga|Kurt/g)).toEqual(expect.arrayOf("Kurt"));
   }
 });
+
+it("a name is erased from the error of an event that succeeds at its second attempt, before or after the deletion", async () => {
+  const ground = await libraryGround(defer);
+  const personal = { of: "userId", blank: { name: "" } };
+  const events = {
+    "user.renamed": event({ userId: text, name: text }, { personal }),
+    "user.deleted": event({ userId: text }, { erases: "userId" }),
+  };
+  const failedNames = new Set();
+  const consumes = {
+    "user.deleted"() {},
+    "user.renamed"({ payload: { name } }) {
+      if (failedNames.has(name)) return;
+      failedNames.add(name);
+      throw new Error(name);
+    },
+  };
+  const broker = await ground.start(
+    [{ name: "users", mixins: [consumerMixin()], consumes }],
+    { contracts: [{ service: "users", events, consumes: Object.keys(consumes) }] },
+  );
+  for (const [type, payload] of [
+    ["user.renamed", { userId: "ana", name: "Ana" }],
+    ["user.renamed", { userId: "joana", name: "Joana" }],
+    ["user.deleted", { userId: "ana" }],
+    ["user.renamed", { userId: "ana", name: "Anna" }],
+  ])
+    await broker
+      .getLocalService("users")
+      .transaction(null, async (tx) => tx.publish(type, payload))
+      .then(ground.settled);
+  const attempts = await ground.all("users", "attempts");
+  expect(attempts.map(({ failures }) => failures[0].message).sort()).toEqual([
+    "",
+    "",
+    "Joana",
+  ]);
+});
