@@ -39,6 +39,15 @@ const isIdField = (field: string): boolean => /(^id|Id|ID|_id)$/.test(field);
 const isCurrentField = ({ versions, current }: EventDef, field: string): boolean =>
   Object.hasOwn(getField(versions[current]?.schema, "properties") ?? {}, field);
 
+/** Returns the names in `personal` and `erases` that the event lacks. After a rename, they would leave the new field unerased. */
+export function listUnknownPersonalFields(def: EventDef): string[] {
+  if (!getField(def.versions[def.current]?.schema, "properties")) return [];
+  const { of = [], alsoOf = [], blank = {} } = def.personal ?? {};
+  return [def.erases ?? [], of, alsoOf, Object.keys(blank)]
+    .flat()
+    .filter((field) => !isCurrentField(def, field));
+}
+
 const pickFields = (payload: object, keeps: (field: string) => boolean): object =>
   Object.fromEntries(Object.entries(payload).filter(([field]) => keeps(field)));
 
