@@ -1,7 +1,9 @@
 /** Decides which changes an operator may make to the body of a dead letter. */
+import { isDeepStrictEqual } from "node:util";
 import { decode, MAX_PAYLOAD_BYTES } from "../base/amqp/envelope.ts";
 import type { Version } from "../base/contracts/contract.ts";
 import type { Registry } from "../base/contracts/registry.ts";
+import { getField } from "../base/util/values/get-field.ts";
 import { canonicalIds, isId } from "../base/util/values/ids.ts";
 import { keepConfidential } from "./confidential.ts";
 import { EditRefusedError } from "./errors.ts";
@@ -75,6 +77,19 @@ function editPayload(
     );
   const parsed = eventContract.read(version as Version, payload);
   if (!parsed.ok) throw new EditRefusedError(parsed.message);
+  // An operator may add a field of the current version to an older event, whose converter then overwrites it.
+  for (const [field, value] of Object.entries(payload)) {
+    const oldValue = getField(oldEnvelope.payload, field);
+    if (jsonDiff(oldValue, value).every(({ from }) => from !== undefined)) continue;
+    const unedited = eventContract.read(version as Version, {
+      ...payload,
+      [field]: oldValue,
+    });
+    if (version !== eventContract.def.current && isDeepStrictEqual(unedited, parsed))
+      throw new EditRefusedError(
+        `The event is stored as ${version}, and its conversion to ${eventContract.def.current} ignores this edit of ${field}. Edit a field of ${version}, or send the complete event in the current version as \`body\`.`,
+      );
+  }
   const tenant = checkSameTenant(oldEnvelope, { ...oldEnvelope, payload }, registry);
   const body = JSON.stringify({
     eventId,

@@ -1,11 +1,13 @@
 /** Tests the erasure of personal data from the stored copies of an event's older versions. */
 import { expect, it } from "@jest/globals";
+import { backbone } from "#backbone";
 import {
   blankBody,
   findStoredPersonIds,
   isPersonalPath,
 } from "../../../mixins/base/contracts/personal.ts";
 import { createRegistry } from "../../../mixins/base/contracts/registry.ts";
+import { decideEdit } from "../../../mixins/dead-letters/edit.ts";
 import { olderVersion, Type, versionedEvent } from "../../../mixins/entries/contracts.ts";
 
 const text = Type.String();
@@ -78,4 +80,39 @@ it("the audit log of an edit hides a field that the current version lacks, but s
     false,
     false,
   ]);
+});
+
+it.each([
+  { personal: { of: "hostId", blank: { guestName: "" } } },
+  { personal: { of: "ownerId", blank: {} } },
+  { personal: { of: "hostId", alsoOf: ["ownerId"], blank: {} } },
+  { erases: "ownerId" },
+])("a contract that names a field of an older version is rejected: %j", (options) => {
+  const events = { [eventType]: { ...def, ...options } };
+  const contracts = [{ service: "visitors", events, consumes: [] }];
+  expect(() =>
+    backbone({ mongoUrl: "mongodb://unused.invalid", amqpUrl: false, contracts }),
+  ).toThrow(/replace (guestName|ownerId) with a top-level field of v2/);
+});
+
+it("an edit of an older version is rejected only if it adds a field that the converter overwrites", () => {
+  const timestamp = "2030-03-01T09:00:00.000Z";
+  const stored = {
+    eventId: crypto.randomUUID(),
+    eventType,
+    version: "v1",
+    timestamp,
+    payload: old,
+  };
+  const edit = (change) =>
+    decideEdit(Buffer.from(JSON.stringify(stored)), change, registry).body;
+  expect(() => edit({ payload: { ...old, gate: "south", visitorName: "Nora" } })).toThrow(
+    "ignores this edit of visitorName",
+  );
+  for (const change of [
+    { payload: { ...old, guestName: "Nora" } },
+    { payload: { ...old, note: "Nora" } },
+    { body: { ...stored, version: "v2", payload: { ...blanked, visitorName: "Nora" } } },
+  ])
+    expect(edit(change)).toContain("Nora");
 });
