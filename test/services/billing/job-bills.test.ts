@@ -226,6 +226,30 @@ describe("marking a bill as paid", () => {
   });
 
   it.each([
+    [300, 0],
+    [6_000, 5_400],
+    [30_000, 29_400],
+  ])(
+    "with a discount of 600 makes a later reduction of %i a debt of %i",
+    async (reduction, overpaid) => {
+      const house = await openHouse();
+      const bill = await house.completeJob();
+      await house.debit("294.00", "Invoice 17, less 2 %");
+      const transferIds = (await bill.listDebits()).map(({ id }) => id);
+      await bill.settle({ transferIds, isPaidInFull: true });
+      await bill.dispute();
+      const cost = 30_000 - reduction;
+      for (const _ of [1, 2])
+        await bill.deliver("disputed", cost ? "completed" : "cancelled", 7, reduction);
+      expect(await bill.get()).toMatchObject({ overpaid });
+      const { payable = 0, outgoing = 0 } = await house.balances();
+      expect([payable, outgoing]).toEqual([overpaid, 29_400 - overpaid]);
+      await bill.reopen();
+      expect(await house.balances()).toMatchObject({ outgoing: 29_400 + cost });
+    },
+  );
+
+  it.each([
     ["its reference", true],
     ["only the firm's IBAN", false],
   ])(
@@ -250,6 +274,7 @@ describe("marking a bill as paid", () => {
     const house = await openHouse();
     const bill = await house.completeJob();
     await rejects(bill.settle({ paidOn: "2020-01-01" }), "BILL_PAYMENT_DAY");
+    await rejects(bill.settle({ isPaidInFull: true }), "BILL_NOT_DEBITED");
     await bill.settle();
     await bill.reopen();
     expect(await house.balances()).toEqual({ outgoing: 30_000, payable: -30_000 });

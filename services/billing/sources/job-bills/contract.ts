@@ -112,7 +112,7 @@ export const billActions = {
       isPaidInFull: Type.Optional(
         Type.Boolean({
           description:
-            "True if nothing more is owed although the debits are less than the bill, as after a discount.",
+            "True if nothing more is owed although the debits are less than the bill, as after a discount. It needs `transferIds`.",
         }),
       ),
       paidOn: Type.Optional(

@@ -10,6 +10,7 @@ import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
 import { bank, outgoing, payable } from "../../books/ledger/accounts.ts";
 import { credit, debit, type Entry } from "../../books/ledger/postings.ts";
+import { sumAmounts } from "../../documents/bank-files/parsed-statement.ts";
 import { BillSchema, type billStates } from "./contract.ts";
 
 /** The bill for a job that the building pays by bank transfer. `_id` is the job's id. */
@@ -66,6 +67,17 @@ export function getUnpaidStatus({ isDisputed, amount }: BillDoc): BillDoc["statu
   return amount > 0 ? "open" : "void";
 }
 
+/** Returns the part of a paid bill's amount that its debits don't cover, because it was paid with a discount. */
+const computeDiscount = ({ amount, debits }: BillDoc): number =>
+  debits ? Math.max(0, amount - sumAmounts(debits)) : 0;
+
+/**
+ * Returns the part of a reduction that the discount had already taken off. If €196 were paid for €200, and the bill is
+ * reduced by €60, that is €4, and the provider must pay back €56.
+ */
+const computeUsedDiscount = (before: BillDoc, after: BillDoc): number =>
+  computeDiscount(before) - computeDiscount(after);
+
 /**
  * Creates or updates the bill for a change of its job's status.
  * @returns undefined if the event is outdated
@@ -104,8 +116,10 @@ export function applyJobEventToBill(
     isDisputed: jobEvent.to === "disputed",
     ...(amount !== undefined && { amount, costOn: today }),
   });
-  if (bill.status === "paid")
-    return { ...after, overpaid: (bill.overpaid ?? 0) + bill.amount - after.amount };
+  if (bill.status === "paid") {
+    const excess = bill.amount - after.amount - computeUsedDiscount(bill, after);
+    return { ...after, overpaid: (bill.overpaid ?? 0) + excess };
+  }
   return { ...after, status: amount === undefined ? "ordered" : getUnpaidStatus(after) };
 }
 
@@ -128,6 +142,15 @@ export const buildCostEntry = (bill: BillDoc, postedCost: number): Entry =>
     debit(outgoing(bill.buildingId), bill.amount - postedCost),
     credit(payable(bill.providerId), bill.amount - postedCost),
   ]);
+
+/** Builds the ledger entry that keeps a discount from lowering the cost a second time when the bill is reduced. */
+export function buildDiscountEntry(before: BillDoc, bill: BillDoc): Entry {
+  const amount = computeUsedDiscount(before, bill);
+  return buildBillEntry(bill, `job.discount/${bill._id}/${bill.version}`, [
+    debit(outgoing(bill.buildingId), amount),
+    credit(payable(bill.providerId), amount),
+  ]);
+}
 
 /**
  * Builds the ledger entry that settles the bill. A payment that is on no statement is credited to the bank account, on

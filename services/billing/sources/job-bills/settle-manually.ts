@@ -94,6 +94,7 @@ export async function settleManually(
   if (status !== "open") throw new BillNotOpenError(status);
   if (transferIds && paidOn) throw new BillPaymentDayError();
   if (transferIds) return settleWithDebits(tx, bill, transferIds, isPaidInFull);
+  if (isPaidInFull) throw new BillNotDebitedError();
   await lockBankAccount(tx, buildingId);
   const today = toLocalDay(tx.now, (await readCalendar(tx.db, buildingId)).timeZone);
   const day = paidOn ?? today;

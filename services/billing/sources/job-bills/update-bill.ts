@@ -4,7 +4,7 @@ import { toLocalDay } from "../../books/ledger/calendar.ts";
 import { postEntry } from "../../books/ledger/postings.ts";
 import { billingSettings } from "../../documents/invoices/repository.ts";
 import { buildMatchBillsJob } from "./debits.ts";
-import { applyJobEventToBill, buildCostEntry } from "./model.ts";
+import { applyJobEventToBill, buildCostEntry, buildDiscountEntry } from "./model.ts";
 import { jobBills, saveBill } from "./repository.ts";
 import { publishOverpayment } from "./settle.ts";
 
@@ -24,6 +24,7 @@ export async function updateJobBill(
   if (!bill) return;
   await saveBill(tx, bill);
   await postEntry(tx, buildCostEntry(bill, before?.amount ?? 0));
+  if (before?.debits) await postEntry(tx, buildDiscountEntry(before, bill));
   if (before && (bill.overpaid ?? 0) > (before.overpaid ?? 0))
     publishOverpayment(tx, bill, before.amount - bill.amount);
   // The building may have paid in advance, so a background job searches the existing bank debits for the payment.
