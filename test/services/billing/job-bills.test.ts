@@ -250,11 +250,12 @@ describe("marking a bill as paid", () => {
   );
 
   it.each([
-    ["its reference", true],
-    ["only the firm's IBAN", false],
+    ["its reference", undefined],
+    ["only the firm's IBAN", "Invoice 17"],
+    ["the firm's IBAN and no bill's reference", "Job 2027 0104"],
   ])(
     "is confirmed by a debit with %s, and not by the debit for the firm's other bill",
-    async (_, hasReference) => {
+    async (_, text) => {
       const house = await openHouse();
       const [recorded, other] = [await house.completeJob(), await house.completeJob()];
       const iban = "DE02120300000000202051";
@@ -262,7 +263,7 @@ describe("marking a bill as paid", () => {
       await recorded.settle({ paidOn: billing.day() });
       const debits = [
         `${iban},${other.reference}`,
-        hasReference ? `,${recorded.reference}` : `${iban},Invoice 17`,
+        text ? `${iban},${text}` : `,${recorded.reference}`,
       ].map((cells) => `${billing.day()},-300.00,${cells}`);
       await house.upload(["Date,Amount,IBAN,Reference", ...debits].join("\n"));
       expect(await other.get()).toMatchObject({ status: "paid" });

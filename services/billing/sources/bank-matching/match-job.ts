@@ -13,6 +13,8 @@ import {
 import { findSettings } from "../../documents/invoices/repository.ts";
 import type { SettingsDoc } from "../../documents/invoices/settings.ts";
 import { bookPayoutsOnStatement } from "../connected-accounts/on-statement.ts";
+import { listBillReferences } from "../job-bills/debits.ts";
+import { jobBills } from "../job-bills/repository.ts";
 import { type Evidence, identifyPayer } from "./evidence.ts";
 import { loadEvidence } from "./load-evidence.ts";
 import { loadMentions } from "./load-mentions.ts";
@@ -59,6 +61,7 @@ interface MatchBatch {
    * The payments that were recorded before the statement arrived, and that have not been linked to a bank transfer yet.
    */
   recordedPayments: RecordedPayment[];
+  unpaidBills: readonly { reference: string }[];
   collectEvidence(credit: TransferDoc, mentions: Mentions): Evidence;
 }
 
@@ -134,7 +137,7 @@ async function bookDebit(batch: MatchBatch, debit: TransferDoc): Promise<void> {
     !(await handleDuplicate(
       batch,
       debit._id,
-      findRecordedDebit(debit, batch.recordedPayments),
+      findRecordedDebit(debit, batch.recordedPayments, batch.unpaidBills),
     ))
   )
     batch.booker.ignore(debit._id);
@@ -218,11 +221,16 @@ export async function matchBatch(
     credits,
     mentionsById,
   );
+  const reference = { $in: newTransfers.flatMap(({ text }) => listBillReferences(text)) };
+  const unpaidBills = await jobBills(tx)
+    .find({ buildingId: settings._id, status: { $ne: "paid" }, reference })
+    .toArray();
   const batch = {
     booker,
     settings,
     debts,
     recordedPayments,
+    unpaidBills,
     collectEvidence,
   };
   const payouts = await bookPayoutsOnStatement(tx, credits);

@@ -114,24 +114,23 @@ export function findRecordedCredit(
 /**
  * Checks whether a debit duplicates a recorded repayment, payout, refund or bill. For a certain duplicate, both the
  * amount and the IBAN must match. A debit without an IBAN can instead match the total of a payout run (one batch of payouts to
- * service providers). If the debit has the reference of a bill, only that reference decides, because a firm's bills
- * often have the same amount.
+ * service providers). The reference of a recorded or unpaid bill decides alone, because a firm's bills often have the
+ * same amount. Any other reference may be mistyped, and so doesn't count.
  */
 export function findRecordedDebit(
   transfer: TransferDoc,
   recordedPayments: readonly RecordedPayment[],
+  unpaidBills: readonly { reference: string }[] = [],
 ): DuplicateCheck {
   const { amount, iban } = transfer;
   const equalPayments = filterNearbyPayments(transfer, recordedPayments).filter(
     (payment) => payment.amount === amount,
   );
   const references = listBillReferences(transfer.text);
-  if (references.length > 0) {
-    const bill = equalPayments.find(({ reference = "" }) =>
-      references.includes(reference),
-    );
-    return bill && { samePayment: bill };
-  }
+  const isNamed = ({ reference = "" }): boolean => references.includes(reference);
+  const bill = equalPayments.find(isNamed);
+  if (bill) return { samePayment: bill };
+  if (unpaidBills.some(isNamed)) return undefined;
   const samePayment = equalPayments.find(({ kind, ibans }) =>
     iban === null ? kind === "payout" && ibans.length === 0 : ibans.includes(iban),
   );
