@@ -14,6 +14,7 @@ import { dropPhotoJob, PHOTOS } from "./listings/photos.ts";
 import { ensureObjections } from "./migrations/ensure-objections.ts";
 import { eraseProviderTexts } from "./migrations/erase-provider-texts.ts";
 import { markBuildingOrders } from "./migrations/mark-building-orders.ts";
+import { noteDecidedDisputes } from "./migrations/note-decided-disputes.ts";
 import { startMetricSampling } from "./ops/sample.ts";
 import { quoteTimerJob } from "./quotes/change.ts";
 import { ensureIndexes, PROVIDERS } from "./repository.ts";
@@ -22,7 +23,12 @@ import { revealReviewsJob } from "./reviews/change.ts";
 export default domain(marketplace, {
   reads: PROVIDERS,
   indexes: ensureIndexes,
-  migrations: [ensureObjections, markBuildingOrders, eraseProviderTexts],
+  migrations: [
+    ensureObjections,
+    markBuildingOrders,
+    eraseProviderTexts,
+    noteDecidedDisputes,
+  ],
   async prepare(backbone) {
     await deleteOrphanedFiles(backbone.database("marketplace"), PHOTOS, backbone.clock());
     await startMetricSampling(backbone);

@@ -10,6 +10,7 @@ import {
 } from "../../../services/marketplace/listings/photos.ts";
 import schema from "../../../services/marketplace/marketplace.service.ts";
 import { eraseProviderTexts } from "../../../services/marketplace/migrations/erase-provider-texts.ts";
+import { noteDecidedDisputes } from "../../../services/marketplace/migrations/note-decided-disputes.ts";
 import { listings } from "../../../services/marketplace/repository.ts";
 import { newActor, newResident, newUser } from "../../support/services/actors.ts";
 import { paymentSucceeded } from "../../support/services/events.ts";
@@ -20,6 +21,7 @@ const market = await setUpService(schema, {
   answers: {
     "billing.currenciesOf": { currencies: [{ buildingId, currency: "EUR" }] },
     "residency.homes": { unitIds: [unitId] },
+    "residency.contactOf": { contact: null },
   },
 });
 const ann = newResident(buildingId, unitId);
@@ -224,3 +226,35 @@ it("a deleted provider's job keeps a reason that somebody else has given", async
     null,
   ]);
 });
+
+it.each([
+  ["a decided one", 360, "JOB_STEP_ILLEGAL"],
+  ["none", 384, undefined],
+])(
+  "after a migration, a job of 1.9.0 allows only its first dispute (it has %s)",
+  async (_, inHours, code) => {
+    const quoteId = await acceptOffer(inHours);
+    const subject = { type: "quote", id: quoteId };
+    await market.deliver(
+      "payment.succeeded",
+      paymentSucceeded({
+        subject,
+        payerId: ann.userId,
+        buildingId,
+        amount: 8_000,
+        currency: "EUR",
+      }),
+    );
+    const { jobId: id } = await asAnn("marketplace.getQuote", { id: quoteId });
+    const step = (as, to) =>
+      as("marketplace.transitionJob", { id, to, reason: "Streaks." });
+    await step(asPat, "delivered");
+    if (code) await step(asAnn, "disputed");
+    await step(code ? market.as(newActor("manager", buildingId)) : asAnn, "completed");
+    await market.db
+      .collection("work")
+      .updateOne({ _id: id }, { $unset: { decidedAt: "" } });
+    await noteDecidedDisputes(market.db);
+    expect((await step(asAnn, "disputed").catch((error) => error)).code).toBe(code);
+  },
+);
