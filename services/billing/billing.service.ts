@@ -26,6 +26,10 @@ import { chargeReminder } from "./features/reminders/charge-fee.ts";
 import { legacyRemindersJob, remindersJob } from "./features/reminders/send.ts";
 import { reviseAccount } from "./features/revisions/job.ts";
 import { completePostings } from "./migrations/complete-postings.ts";
+import {
+  holdDisputedBills,
+  scheduleDisputeCheck,
+} from "./migrations/hold-disputed-bills.ts";
 import { noteOverpaidBills } from "./migrations/note-overpaid-bills.ts";
 import { noteOverpaidEarnings } from "./migrations/note-overpaid-earnings.ts";
 import { openAccounts } from "./migrations/open-accounts.ts";
@@ -96,6 +100,7 @@ export default domain(billing, {
     settleSharedEntries,
     noteOverpaidEarnings,
     noteOverpaidBills,
+    scheduleDisputeCheck,
   ],
   deps: createDeps,
   pools: () => [{ concurrency: 8, lanes: { [PROVIDER_LANE]: 1 } }],
@@ -111,7 +116,7 @@ export default domain(billing, {
     ...[markOverdueJob, remindersJob, legacyRemindersJob, chargeReminder, reviseAccount],
     ...[issueRun, creditRun, automaticChargeJob, checkRuns],
     ...[matchStatement, finishWithdrawal, matchBillsJob, joinAccount, retryRequestJob],
-    ...[addEarlierBuildings, checkPaymentsJob, refundDueJob],
+    ...[addEarlierBuildings, checkPaymentsJob, refundDueJob, holdDisputedBills],
   ],
   actions,
   handlers: {

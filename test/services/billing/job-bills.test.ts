@@ -1,6 +1,7 @@
 /** Tests the bills of jobs on account: disputes, what a provider must pay back, and marking a bill as paid. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { scheduleDisputeCheck } from "../../../services/billing/migrations/hold-disputed-bills.ts";
 import { noteOverpaidBills } from "../../../services/billing/migrations/note-overpaid-bills.ts";
 import { jobBills } from "../../../services/billing/sources/job-bills/repository.ts";
 import { newActor } from "../../support/services/actors.ts";
@@ -93,6 +94,28 @@ describe("a disputed bill", () => {
       amount: 30_000,
     });
     expect(await house.overview()).toMatchObject({ openBills: 1 });
+  });
+
+  it("is held back by a migration if 1.9.0 has left it open", async () => {
+    const house = await openHouse();
+    const [disputed, other] = [await house.completeJob(), await house.completeJob()];
+    await jobBills(billing.db).updateMany(
+      { buildingId: house.id },
+      { $unset: { price: "" } },
+    );
+    const time = billing.clock().toISOString();
+    const visit = { name: null, startsAt: time, endsAt: time, isOff: false };
+    billing.answers["marketplace.visitOf"] = ({ id }) => ({
+      ...visit,
+      isOpen: id === disputed.id,
+    });
+    const store = billing.broker.backbone.store("billing", { actorId: "system:billing" });
+    await scheduleDisputeCheck(billing.db, { info() {} }, store);
+    await house.overview();
+    expect(await disputed.get()).toMatchObject({ status: "ordered", isDisputed: true });
+    expect(await other.get()).toMatchObject({ status: "open" });
+    await disputed.deliver("disputed", "completed", 7);
+    expect(await disputed.get()).toMatchObject({ status: "open", isDisputed: false });
   });
 
   it("is reduced by job.price_reduced after a node of 1.9.0 has booked the decision at the full price", async () => {

@@ -174,7 +174,10 @@ async function reopen(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
   await jobBills(tx).bulkWrite([toReplaceOperation(after)]);
   const paymentPostings = await postings(tx)
     .find(
-      { "subject.id": quoteId, cause: /^job\.(settled|discount|reopened|repaid|written_off)\// },
+      {
+        "subject.id": quoteId,
+        cause: /^job\.(settled|discount|reopened|repaid|written_off)\//,
+      },
       { sort: { _id: 1 } },
     )
     .toArray();
