@@ -102,6 +102,9 @@ export function showEdits(form: HTMLFormElement, edits: Edits): void {
   }
 }
 
+/** The key of the choice that lets a former tenant read a reply. It counts for one reply only. */
+const TO_FORMER_REPORTER = "toFormer=yes";
+
 /**
  * Returns the edits that remain after a submit. If the user has typed on in the meantime, only the sent beginning of
  * the text is removed. The checkboxes then stay as they are, so that the rest of an internal note stays internal.
@@ -111,6 +114,7 @@ export function subtractEdits(edits: Edits, sentEdits: Edits): Edits {
   let hasTypedOn = false;
   for (const [key, { value, base }] of edits) {
     const sentValue = sentEdits.get(key)?.value ?? "";
+    if (key === TO_FORMER_REPORTER && sentValue) continue;
     const isText = base === "";
     const rest =
       isText && value.startsWith(sentValue)
