@@ -4,10 +4,10 @@ import type { VNode } from "preact";
 import { api, type Residency } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { CheckField, TextArea } from "../ui/fields.tsx";
+import { TextArea } from "../ui/fields.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
-import { CorrectLastDay, MoveOut, MoveToFlat, toLeaver } from "./leaving.tsx";
+import { CorrectLastDay, MoveOut, MoveToFlat, toLeaver, useStaying } from "./leaving.tsx";
 import { FirstDayField, RelationField, readRelation } from "./parts.tsx";
 import { t } from "./words.ts";
 
@@ -45,33 +45,41 @@ export function ResidencyActions({ residency }: { residency: Residency }): VNode
     <>
       <MoveOut {...toLeaver(residency)} />
       <MoveToFlat {...toLeaver(residency)} />
-      <DialogButton
-        title={common.edit}
-        isEditing
-        submit={common.save}
-        explain={explain}
-        onSubmit={(values) =>
-          patchChanges("/residencies/{id}", {
-            stored: residency,
-            path,
-            body: {
-              relation: readRelation(values),
-              from: values.optional("from") ?? null,
-              ...(values.has("stays") && { to: null }),
-            },
-          })
-        }
-      >
-        <RelationField initial={residency.relation} />
-        <FirstDayField initial={residency.from} />
-        {residency.to && <CheckField name="stays" label={t.stays} />}
-      </DialogButton>
+      <EditResidency residency={residency} />
       <RejectButton
         residency={residency}
         title={t.revoke}
         route="/residencies/{id}/revoke"
       />
     </>
+  );
+}
+
+function EditResidency({ residency }: { residency: Residency }): VNode {
+  const { staysField, keepHousehold } = useStaying(toLeaver(residency));
+  return (
+    <DialogButton
+      title={common.edit}
+      isEditing
+      submit={common.save}
+      explain={explain}
+      onSubmit={async (values) => {
+        await keepHousehold(values);
+        await patchChanges("/residencies/{id}", {
+          stored: residency,
+          path: { id: residency.id },
+          body: {
+            relation: readRelation(values),
+            from: values.optional("from") ?? null,
+            ...(values.has("stays") && { to: null }),
+          },
+        });
+      }}
+    >
+      <RelationField initial={residency.relation} />
+      <FirstDayField initial={residency.from} />
+      {staysField}
+    </DialogButton>
   );
 }
 

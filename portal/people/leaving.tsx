@@ -91,13 +91,14 @@ function useLeaving({ person, flat: { buildingId: id, unitId } }: Props, isMove 
     .filter(({ status, isContinued }) => status === "ended" && !isContinued)
     .map((residency) => toLeaver(residency).person)
     .filter(({ to }) => isCorrection && to === person.to);
-  // A landlord and a tenant are separate households.
+  const sharesDay = ({ to }: Leaver): boolean => to !== null && to === person.to;
+  // A landlord and a tenant are separate households. A family member belongs to whoever has the same last day.
   const household = [...(query.data?.items[0]?.people ?? []), ...formerResidents].filter(
     (other) =>
       getEntryId(other) !== getEntryId(person) &&
-      [person.relation, "family"].includes(other.relation),
+      ([person.relation, "family"].includes(other.relation) ||
+        (isCorrection && person.relation === "family" && sharesDay(other))),
   );
-  const sharesDay = ({ to }: Leaver): boolean => to !== null && to === person.to;
   function renderQuestion(other: Leaver): VNode {
     const [id, name] = [getEntryId(other), getOccupantName(other)];
     const [question, yes, no] =
@@ -119,29 +120,30 @@ function useLeaving({ person, flat: { buildingId: id, unitId } }: Props, isMove 
   const isConcerned = (other: Leaver, day: string): boolean =>
     (other.from ?? "") <= day &&
     (sharesDay(other) || (!person.hasEnded && (other.to === null || other.to > day)));
+  const askHousehold = (isAsked: (other: Leaver) => boolean): VNode => (
+    <WhenLoaded<unknown> query={isCorrection && query.data ? residencies : query}>
+      {() => household.filter(isAsked).map(renderQuestion)}
+    </WhenLoaded>
+  );
+  const listChosen = ({ text }: FormValues): Leaver[] =>
+    household.filter((other) => text(getEntryId(other)) === "leaves");
   // A residency that has not begun is cancelled by an earlier last day.
   const { from, residencyId } = person;
   const firstDay = !from || (residencyId && from > today) ? "" : from;
   return {
     today,
+    listChosen,
+    askWhoSharesDay: (): VNode => askHousehold(sharesDay),
     // The person comes last, so that their dialog is still there if another request fails.
-    listLeavers({ text }: FormValues): Leaver[] {
+    listLeavers(values: FormValues): Leaver[] {
       // The server would reject such a day only after the requests for the others, or for the new flat.
-      if (text(isMove ? "on" : "to") < firstDay) throw new InputError(explain.STAY_EMPTY);
-      return [
-        ...household.filter((other) => text(getEntryId(other)) === "leaves"),
-        person,
-      ];
+      if (values.text(isMove ? "on" : "to") < firstDay)
+        throw new InputError(explain.STAY_EMPTY);
+      return [...listChosen(values), person];
     },
     renderQuestions: (day: string): VNode => (
       <>
-        {isManager && day && (
-          <WhenLoaded<unknown> query={isCorrection && query.data ? residencies : query}>
-            {() =>
-              household.filter((other) => isConcerned(other, day)).map(renderQuestion)
-            }
-          </WhenLoaded>
-        )}
+        {isManager && day && askHousehold((other) => isConcerned(other, day))}
         {day && day < today && !person.hasEnded && (
           <CheckField
             key={day}
@@ -170,6 +172,30 @@ function WithDay(props: {
       {props.children(day)}
     </>
   );
+}
+
+function StaysField({ ask }: { ask: () => VNode }): VNode {
+  const [stays, setStays] = useState(false);
+  return (
+    <>
+      <CheckField name="stays" label={t.stays} onChange={setStays} />
+      {stays && ask()}
+    </>
+  );
+}
+
+/** Lets a dialog that edits a person remove their last day, and that of the household members who share it. */
+export function useStaying(props: Props): {
+  staysField: VNode | null;
+  keepHousehold: (values: FormValues) => Promise<void>;
+} {
+  const { listChosen, askWhoSharesDay } = useLeaving(props);
+  return {
+    staysField: props.person.to ? <StaysField ask={askWhoSharesDay} /> : null,
+    async keepHousehold(values) {
+      for (const other of listChosen(values)) await setLastDay(other, null);
+    },
+  };
 }
 
 const LeaverName = ({ person: { name, email } }: Props): VNode | null =>

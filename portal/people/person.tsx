@@ -21,7 +21,7 @@ import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
 import { mayJoin, PrintPersonalCodes } from "./codes.tsx";
 import { explain } from "./explain.ts";
-import { MoveOut, MoveToFlat } from "./leaving.tsx";
+import { MoveOut, MoveToFlat, useStaying } from "./leaving.tsx";
 import { MergeEntries } from "./merge.tsx";
 import {
   describeStay,
@@ -195,6 +195,10 @@ function ContactButtons({
 }): VNode {
   const building = useBuilding();
   const path = { id };
+  const { staysField, keepHousehold } = useStaying({
+    person,
+    flat: { buildingId: building.id, unitId: flat.unitId },
+  });
   async function invite(): Promise<void> {
     await api.post("/contacts/{id}/invite", { path, body: {} });
     showToast(t.sent({ count: 1 }));
@@ -218,8 +222,9 @@ function ContactButtons({
         isEditing
         submit={common.save}
         explain={explain}
-        onSubmit={(values) =>
-          patchChanges("/contacts/{id}", {
+        onSubmit={async (values) => {
+          await keepHousehold(values);
+          await patchChanges("/contacts/{id}", {
             stored: person,
             path,
             body: {
@@ -227,12 +232,12 @@ function ContactButtons({
               ...readSamePerson(values),
               ...(values.has("stays") && { to: null }),
             },
-          })
-        }
+          });
+        }}
       >
         <p class="form-text">{t.editHelp({ hasFees: installed.billing })}</p>
         <EditFields person={person} />
-        {person.to && <CheckField name="stays" label={t.stays} />}
+        {staysField}
       </DialogButton>
       {children}
       {mayJoin(person) && <MergeEntries flat={flat} person={person} />}

@@ -215,6 +215,15 @@ describeInChromium("adding people to a building", () => {
       { name: "Mia", to: "2125-01-31" },
       { name: "Kim Kid", from: "2024-01-01", to: "2125-01-31" },
     ]);
+    await button(row(office, "Kim Kid"), "Edit").click();
+    await dialog.getByLabel("Stays after all").check();
+    await dialog.getByRole("group", { name: "Mia" }).getByLabel("Yes").check();
+    await button(dialog, "Save").click();
+    await dialog.waitFor({ state: "detached" });
+    expect((await findFlats("M 2"))[0].people).toMatchObject([
+      { to: null },
+      { to: null },
+    ]);
 
     for (const [name, from] of [
       ["Sam", "2020-01-01"],
