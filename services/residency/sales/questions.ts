@@ -121,7 +121,7 @@ export async function findSaleQuestions(
   ]);
   const accounts = await loadAccounts(
     call,
-    residents.flatMap(({ userId, relation }) => (relation === "tenant" ? [] : userId)),
+    residents.map(({ userId }) => userId),
   );
   const { people } = mergeOccupants(residents, contactDocs, accounts);
   const today = toLocalDay(now, timeZone);

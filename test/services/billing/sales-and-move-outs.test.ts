@@ -334,6 +334,15 @@ describe("stored records that may hide a sale", () => {
     expect(await house.questions()).toEqual([]);
   });
 
+  it("the question about earlier family names a new tenant who is not on the contact list", async () => {
+    const house = await openWith(SAM);
+    await house.send([{ ...TOM, relation: "family" }]);
+    await records("deleteContact", { id: house.contactId });
+    billing.users.set(house.userId, { displayName: "Nina", email: "nina@example.com" });
+    await records("verifyResidency", { id: (await house.claim()).id, from: BEA.from });
+    expect(await house.questions()).toMatchObject([{ name: "Nina", formerName: "Tom" }]);
+  });
+
   it("a later owner is listed until a manager dismisses that, but one with the same first day is not", async () => {
     const house = await openWith(SAM, true);
     await house.list(house.unitId, { name: "Sue", from: SAM.from });
