@@ -34,7 +34,7 @@ interface CallState {
   /** The number of running local actions that this call has called. */
   openCalls: number;
   isRunning: boolean;
-  /** The time of `performance.now()` at which the action's handler began. */
+  /** The time of `performance.now()` at which the action's own work began, which includes its `before` hooks. */
   beganAt?: number;
 }
 
@@ -47,6 +47,16 @@ type UnchangedMeta = { $unchanged?: string };
 const states = createHiddenField<Context, CallState>();
 
 const isFromOtherNode = (ctx: Context): boolean => ctx.nodeID !== ctx.broker?.nodeID;
+
+/** Returns the time of `performance.now()` at which the call's time limit began to run. */
+function getStartTime({ startHrTime }: Context): number {
+  const [seconds, nanoseconds] = startHrTime ? process.hrtime(startHrTime) : [0, 0];
+  return performance.now() - seconds * 1e3 - nanoseconds / 1e6;
+}
+
+/** Returns true if the call may have waited in a bulkhead's queue, which can't be told from the time of its hooks. */
+const hasBulkhead = ({ action, broker }: Context): boolean =>
+  Boolean(action?.bulkhead?.enabled ?? broker.options.bulkhead?.enabled);
 
 function getCallerState(ctx: Context): CallState | undefined {
   const callerCtx = ctx.options?.parentCtx ?? getScope().ctx;
@@ -97,9 +107,8 @@ export function registerTransaction(
   noteChange(ctx ?? getScope().ctx);
   const [state, timeout] = [states.get(ctx), ctx?.options?.timeout];
   if (!ctx?.startHrTime || !timeout || state?.changes.count !== 1) return undefined;
-  const [seconds, nanoseconds] = process.hrtime(ctx.startHrTime);
-  const startedAt = performance.now() - seconds * 1e3 - nanoseconds / 1e6;
-  const at = startedAt + timeout - Math.min(timeout * RESERVED_SHARE, MAX_RESERVE_MS);
+  const at =
+    getStartTime(ctx) + timeout - Math.min(timeout * RESERVED_SHARE, MAX_RESERVE_MS);
   let error: Error | undefined;
   const check = (): Error | undefined => {
     const { isRunning, openCalls, changes } = state;
@@ -126,7 +135,7 @@ export const trackLocalAction =
     const [state, parent] = [getState(ctx), getParentState(ctx)];
     const { changes } = state;
     state.isRunning = true;
-    state.beganAt = performance.now();
+    state.beganAt = hasBulkhead(ctx) ? performance.now() : getStartTime(ctx);
     if (parent) parent.openCalls++;
     const end = <R>(result: R): R => {
       state.isRunning = false;
