@@ -14,6 +14,8 @@ import {
 
 /** The time limit for reading the queues. Without it, a hanging RabbitMQ would block the caller. */
 const REQUEST_TIMEOUT_MS = 3_000;
+/** A channel checks one queue at a time, so on a busy node, many queues on one channel would exceed the time limit. */
+const QUEUES_PER_CHANNEL = 12;
 
 type Connection = Pick<EventConnection, "createChannel" | "connected">;
 
@@ -44,11 +46,17 @@ export async function queueDepths(
   // Fails immediately, because opening a channel would wait until RabbitMQ is connected again.
   if (!connection.connected)
     throw new BrokerUnavailableError("RabbitMQ is currently not connected.");
+  const groups = Array.from(
+    { length: Math.ceil(names.length / QUEUES_PER_CHANNEL) },
+    (_, index) =>
+      names.slice(index * QUEUES_PER_CHANNEL, (index + 1) * QUEUES_PER_CHANNEL),
+  );
+  const reading = Promise.all(groups.map((group) => readDepths(connection, group)));
   const [depths, heldCounts] = await Promise.all([
-    withTimeout(REQUEST_TIMEOUT_MS, readDepths(connection, names), createTimeoutError),
+    withTimeout(REQUEST_TIMEOUT_MS, reading, createTimeoutError),
     heldMessages?.(),
   ]);
-  return depths.map(({ name, messages, consumers }) => ({
+  return depths.flat().map(({ name, messages, consumers }) => ({
     name,
     messages: messages === null ? null : messages + (heldCounts?.get(name) ?? 0),
     consumers,

@@ -1,5 +1,5 @@
 /** Tests that queue lengths include the retries that RabbitMQ holds because it can't forward them. */
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import amqp from "amqplib";
 import { queueDepths } from "#backbone/operations";
 import { createVhost, testServers } from "#harness/servers";
@@ -15,6 +15,18 @@ const { amqpUrl, connection } = await setUp(async (defer) => {
   return { amqpUrl, connection };
 });
 const { managementUrl } = testServers();
+
+it("many queues are read on several channels at once, and reported in their order", async () => {
+  const names = Array.from({ length: 30 }, (_, index) => `many-${index}.q`);
+  const channel = await connection.createChannel();
+  for (const name of names.slice(1)) await channel.assertQueue(name, { exclusive: true });
+  const createChannel = jest.fn(() => connection.createChannel());
+  const depths = await queueDepths({ connected: true, createChannel }, names);
+  expect(depths.map(({ name, messages }) => [name, messages])).toEqual(
+    names.map((name, index) => [name, index === 0 ? null : 0]),
+  );
+  expect(createChannel.mock.calls.length).toBeGreaterThan(2);
+});
 
 describe("retries that RabbitMQ can't forward", () => {
   it("a retry that RabbitMQ can't forward is still counted in the length of its retry queue", async () => {
