@@ -18,7 +18,7 @@ export async function addJobs(house: House, office: Office, world: World): Promi
   await describePicture(house);
 }
 
-async function bookJob(
+export async function bookJob(
   house: House,
   clara: Person,
   inHours: number,

@@ -26,8 +26,10 @@ import { filterStoredRoutes, type Reading, read, readEverything } from "./answer
 import { addBookkeeping } from "./books.ts";
 import { correctBooks } from "./corrections.ts";
 import { dumpDatabases, movePublicationTimes } from "./databases.ts";
+import { addDisputes } from "./disputes.ts";
 import { readEffects, replayAll } from "./effects.ts";
 import { declareEmergencies } from "./emergencies.ts";
+import { addHouseholds } from "./households.ts";
 import { addIdentities } from "./identities.ts";
 import { addJobs } from "./jobs.ts";
 import { leaveQuestionsOpen } from "./open-questions.ts";
@@ -106,6 +108,10 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
     if (format >= 10) await makePromises(house, office);
     if (format >= 11) await awaitProofs(house, office);
     if (format >= 12) await addJobs(house, office, world);
+    if (format >= 13) {
+      await addDisputes(house, office);
+      await addHouseholds(house, office);
+    }
     if (format >= 7) {
       await divideBankEntry(office);
       await leaveSauna();
