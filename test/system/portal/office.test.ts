@@ -168,7 +168,7 @@ describeInChromium("a manager's office tasks", () => {
     await row(page, "Olga").getByText("Portal: sent").waitFor();
     await row(page, "Owner 2").getByText("Not reached").waitFor();
     await look(page, "office-reach");
-    expect((await get("/posts", carl)).items).toEqual([]);
+    expect((await get("/posts", carl)).items).toMatchObject([{ title: "Wet paint" }]);
   });
 
   it("a manager names a deputy for at most 100 days, and ends the period early", async () => {
