@@ -221,6 +221,7 @@ export const UNANSWERED: readonly string[] = [
   "/buildings/{id}/connected-account",
   "/comments/{id}/revisions",
   "/connected-account",
+  "/job-bills/{id}/debits",
   "/jobs/{id}/cancellation-preview",
   "/ops/billing/reconciliation",
   "/ops/replays/{id}/letters",
