@@ -9,6 +9,7 @@ import { ROOT } from "#harness/root";
 import { sendSignal } from "#harness/signals";
 import { getCompileCacheDir, PRELOAD_FLAGS } from "../../../../cli/supervisor/nodes.ts";
 import { claimRandomPort } from "../../../../cli/system/ports.ts";
+import type { CrashRequest } from "../probe/crash-requests.ts";
 import { MEMORY_REQUEST, type MemoryReply } from "../probe/live-memory.ts";
 
 export interface NodeOptions {
@@ -35,7 +36,7 @@ export interface Exit {
 }
 
 const RESTART_DELAY_MS = 100;
-const MEMORY_REPLY_TIMEOUT_MS = 10_000;
+const REPLY_TIMEOUT_MS = 10_000;
 
 export class FaultNode {
   readonly name: string;
@@ -195,15 +196,26 @@ export class FaultNode {
 
   /** Asks the process how many MB it uses after a full garbage collection. Its RSS would also include garbage. */
   async measureLiveMemory(): Promise<number> {
+    return ((await this.#ask(MEMORY_REQUEST)) as MemoryReply).heldMb;
+  }
+
+  /**
+   * Makes the running process crash the next time that it reaches the crash point. With the option `crashAt`, a
+   * transaction that a service runs at its start would already cause the crash.
+   */
+  async armCrash(crashAt: string): Promise<void> {
+    await this.#ask({ crashAt });
+  }
+
+  async #ask(request: typeof MEMORY_REQUEST | CrashRequest): Promise<unknown> {
     const child = this.#child;
     if (!this.#isUp || !child)
-      throw new Error(`${this.name} is not up, so it can't say what it holds.`);
+      throw new Error(`${this.name} is not up, so it can't be asked.`);
     const reply = once(child, "message", {
-      signal: AbortSignal.timeout(MEMORY_REPLY_TIMEOUT_MS),
+      signal: AbortSignal.timeout(REPLY_TIMEOUT_MS),
     });
-    child.send(MEMORY_REQUEST);
-    const [{ heldMb }] = (await reply) as [MemoryReply];
-    return heldMb;
+    child.send(request);
+    return (await reply)[0];
   }
 
   /**

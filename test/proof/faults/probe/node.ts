@@ -8,6 +8,7 @@ import type { EventMeta } from "#backbone";
 import { readSettings } from "#shared/settings/env";
 import type { TransactionOptions } from "../../../../mixins/outbox/tx.ts";
 import { brokerOptions } from "../../../../moleculer.config.ts";
+import { serveCrashRequests } from "./crash-requests.ts";
 import { SHARED } from "./documents.ts";
 import { type Domain, selectContracts } from "./domains.ts";
 import { serveMemoryRequests } from "./live-memory.ts";
@@ -17,6 +18,7 @@ import { probeServices } from "./services.ts";
 process.on("disconnect", () => process.exit(1));
 
 serveMemoryRequests();
+serveCrashRequests();
 const { FAULT_DOMAIN, FAULT_SHARED_DATABASE } = process.env;
 const contracts = selectContracts(FAULT_DOMAIN as Domain);
 const env = readSettings(contracts);

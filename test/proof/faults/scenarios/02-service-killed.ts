@@ -56,10 +56,11 @@ async function killAt(
   point: string,
   post: (key: string) => Promise<ApiResponse>,
 ) {
-  await node.stop();
-  await node.start(point);
+  // A job's transaction would crash the node too, so all jobs must end first.
+  await lab.requireQuiet(60_000);
+  await node.armCrash(point);
   // The request is repeated until it crashes the node, because the gateway responds with 503 until it has discovered
-  // the restarted service. That takes up to a second.
+  // the service. That takes up to a second.
   const interruptedResponse = await waitFor(
     async () => {
       const response = await post(point);
@@ -73,7 +74,7 @@ async function killAt(
     throw new Error(
       `${point}: ${interruptedResponse.status} although the service had died`,
     );
-  await node.start("");
+  await node.start();
   const retryResponse = await waitFor(
     async () => {
       const response = await post(point);

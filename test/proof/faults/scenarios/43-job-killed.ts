@@ -61,13 +61,12 @@ export default scenario({
 });
 
 /**
- * Restarts a node so that it crashes the first time that it reaches the crash point.
+ * Makes a node crash the next time that it reaches the crash point.
  * @returns a function that waits until the node has crashed and is running again
  */
 async function armCrash(node: FaultNode, point: string): Promise<() => Promise<void>> {
-  await node.stop();
   const exitCount = node.exits.length;
-  await node.start(point);
+  await node.armCrash(point);
   return async () => {
     const exit = await waitFor(() => node.exits[exitCount], {
       deadlineMs: WAIT_TIMEOUT_MS,
