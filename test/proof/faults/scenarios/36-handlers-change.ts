@@ -1,5 +1,6 @@
 /**
  * A new release adds one handler and removes another, while a node with the last release's library is still running.
+ * The new release is then rolled back, and deployed again.
  */
 import { copyFileSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -30,9 +31,9 @@ export default scenario({
   row: 36,
   name: "handlers-change",
   fault:
-    "A new release adds one handler and removes another, while a node of the last release is still running.",
+    "A new release adds one handler and removes another, while a node of the last release is still running. It is rolled back, and deployed again.",
   alone: "the node of the last release runs only the library",
-  deadlineMs: 180_000,
+  deadlineMs: 300_000,
   async run(lab) {
     const db = lab.database("courier");
     const [inbox, effects] = [db.collection(INBOX), db.collection("effects")];
@@ -47,20 +48,30 @@ export default scenario({
     await lab.start("probes", { services: ["probe", "alpha", "beta"] });
     const oldProgram = checkOutLibrary(join(lab.servers.dataDir, `${lab.prefix}-old`));
     const oldNode = await start("old", oldProgram, ECHO_EVENT);
-    await start("new", CONSUMER_PROGRAM, PROBE_EVENT);
+    const newNode = await start("new", CONSUMER_PROGRAM, PROBE_EVENT);
     await lab.events.writeMany(EVENT_COUNT);
-    await waitForInboxCount(2 * EVENT_COUNT);
-    const skippedCount = await inbox.countDocuments({
-      eventType: PROBE_EVENT,
-      result: "ignored",
+    // Each node puts the other's events back, and chance decides how often. So the last few may take minutes.
+    await waitFor(async () => (await inbox.countDocuments()) >= 1.8 * EVENT_COUNT, {
+      deadlineMs: 60_000,
+      message: "nine in ten events",
     });
+    const skippedTogether = await inbox.countDocuments({ result: "ignored" });
 
-    await oldNode.stop();
-    const startedAt = performance.now();
-    await waitForInboxCount(EVENT_COUNT, { eventType: PROBE_EVENT, result: "handled" });
-    const healedMs = performance.now() - startedAt;
+    await newNode.stop();
     await lab.events.writeMany(EVENT_COUNT);
     await waitForInboxCount(4 * EVENT_COUNT);
+    const skippedCount = await inbox.countDocuments({ result: "ignored" });
+
+    await newNode.start();
+    await oldNode.stop();
+    const startedAt = performance.now();
+    await waitForInboxCount(2 * EVENT_COUNT, {
+      eventType: PROBE_EVENT,
+      result: "handled",
+    });
+    const healedMs = performance.now() - startedAt;
+    await lab.events.writeMany(EVENT_COUNT);
+    await waitForInboxCount(6 * EVENT_COUNT);
     await lab.requireQuiet(60_000);
 
     const addedHandlerEventIds = await effects.distinct("eventId", {
@@ -72,12 +83,13 @@ export default scenario({
       eventType: ECHO_EVENT,
       reason: "no handler",
     });
-    lab.expectWithin("skipped by the node of the last release", skippedCount, "events", {
-      atLeast: 1,
+    lab.expectWithin("skipped while both ran", skippedTogether, "events", { atMost: 0 });
+    lab.expectWithin("skipped after the rollback", skippedCount, "events", {
+      atLeast: EVENT_COUNT,
     });
     lab.expectWithin(
       "lost for the added handler",
-      2 * EVENT_COUNT - addedHandlerEventIds.length,
+      3 * EVENT_COUNT - addedHandlerEventIds.length,
       "events",
       {
         atMost: 0,
@@ -88,7 +100,7 @@ export default scenario({
       atLeast: EVENT_COUNT,
     });
     return {
-      happened: `the old node skipped ${skippedCount} of ${EVENT_COUNT} events of the added handler, and the new relay recovered them; ${removedHandlerSkips} events of the removed handler were counted as skipped`,
+      happened: `after the rollback, the old node skipped ${skippedCount} events of the added handler, and the new relay recovered them; ${removedHandlerSkips} events of the removed handler were counted as skipped`,
       healedMs,
     };
   },
