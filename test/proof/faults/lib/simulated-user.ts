@@ -117,6 +117,7 @@ export class SimulatedUser {
  * are temporary, so the request should be retried.
  */
 export const isFinalResponse = ({ status, body }: ApiResponse): boolean =>
-  status < 500 &&
-  ![401, 408, 429].includes(status) &&
-  body?.code !== "IDEMPOTENCY_KEY_IN_USE";
+  body?.code === "WRONG_CREDENTIALS" ||
+  (status < 500 &&
+    ![401, 408, 429].includes(status) &&
+    body?.code !== "IDEMPOTENCY_KEY_IN_USE");
