@@ -1,9 +1,9 @@
 # One image for every kind of node; SERVICES says which services a container runs.
-FROM node:24-bookworm-slim AS packages
+FROM node:26-bookworm-slim AS packages
 WORKDIR /app
 COPY package.json package-lock.json ./
 COPY mixins/package.json mixins/
-# The image has its own Node 24, and never downloads a MongoDB.
+# The image has its own Node, and never downloads a MongoDB.
 RUN npm pkg delete dependencies.node dependencies.mongodb-memory-server-core && npm ci --omit=dev --ignore-scripts
 
 FROM packages AS build
@@ -17,7 +17,7 @@ RUN cd dist/scripts && for tool in *.js; do ln -s "$tool" "${tool%.js}.ts"; done
 # The build keeps the modes of the checkout, which a strict umask has closed to the user node.
 RUN chmod -R a+rX dist
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 ENV NODE_ENV=production HOST=0.0.0.0 IN_CONTAINER=true PATH=$PATH:/app/scripts
 # These limit a node's memory (cli/supervisor/nodes.ts says why).
 ENV NODE_OPTIONS=--max-semi-space-size=16 MALLOC_ARENA_MAX=1

@@ -2,8 +2,8 @@ import { fileURLToPath } from "node:url";
 import vm from "node:vm";
 import { restart } from "./test/support/jest/restart.mjs";
 
-// Jest loads ES modules only with Node's flag, and an editor starts Jest with the system's Node, which may be too old.
-if (!vm.SourceTextModule || Number.parseInt(process.versions.node, 10) < 24)
+// Jest loads ES modules only with Node's flag, which an editor does not pass.
+if (!vm.SourceTextModule)
   await restart(fileURLToPath(new URL("node_modules/.bin/node", import.meta.url)), [
     "--experimental-vm-modules",
     "--disable-warning=ExperimentalWarning",

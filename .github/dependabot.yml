@@ -3,7 +3,7 @@
 version: 2
 updates:
   - package-ecosystem: npm
-    directories: [/, /site]
+    directories: [/, /scripts/site/vitepress]
     schedule: { interval: monthly }
     # Leaves the library's ranges for its peer dependencies as wide as they are.
     versioning-strategy: increase-if-necessary

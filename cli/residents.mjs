@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The `residents` command of the npm package. It is plain JavaScript so that the system's Node (20 or later) can run
- * it, and it starts each command's script with Node 24.
+ * The `residents` command of the npm package. It runs on the system's Node, and starts each command's script with the
+ * Node that the package pins.
  */
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -28,7 +28,7 @@ const COMMANDS = {
   model: ["./commands/model.ts", "[--from FOLDER] [--force]", "installs the language model that helps to find abuse, dangers and answers"],
   team: ["./commands/team.ts", "NAME [--consumes PATTERNS] [--publishes KEYS] [--new-password] [--remove]", "gives another team's service its queues and a login"],
 };
-const MIN_NODE_VERSION = 24;
+const MIN_NODE_VERSION = 26;
 
 const require = createRequire(import.meta.url);
 const [name = "--help", ...args] = process.argv.slice(2);
@@ -68,7 +68,7 @@ function formatHelp() {
 }
 
 /**
- * Returns the path of Node 24, preferably from the npm dependency `node`. That package gets its binary from an install
+ * Returns the path of Node, preferably from the npm dependency `node`. That package gets its binary from an install
  * script, which npm may have skipped, so the running Node is the fallback if it is new enough.
  */
 function findNode() {

@@ -1,7 +1,7 @@
 /**
- * Installs the dependencies, including Node 24, if the lock file has changed. Otherwise it takes only milliseconds. It
- * runs as the first step of the npm commands, so it is plain JavaScript without dependencies that works on the system's
- * Node (20 or later).
+ * Installs the dependencies, including the pinned Node, if the lock file has changed. Otherwise it takes only
+ * milliseconds. It runs as the first step of the npm commands, so it is plain JavaScript without dependencies, in which
+ * even an outdated Node can say that it is too old.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -12,7 +12,7 @@ import { withLock } from "../cli/system/lock.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const stampFile = join(root, "node_modules", ".residents-stamp");
-const MIN_NODE_VERSION = 20;
+const MIN_NODE_VERSION = 26;
 
 function exitWithError(message) {
   console.error(`✗ ${message}`);
@@ -56,19 +56,15 @@ function installPackages() {
 }
 
 /**
- * Checks that `node_modules/.bin/node` is Node 24. The scripts start Node by this path, because a shell that has
+ * Checks that `node_modules/.bin/node` runs. The scripts start Node by this path, because a shell that has
  * already run the system's `node` remembers it and would run it again.
  */
-const hasNode24 = () =>
-  /^v24\./.test(
-    spawnSync(join(root, "node_modules", ".bin", "node"), ["--version"], {
-      encoding: "utf8",
-    }).stdout ?? "",
-  );
+const hasNode = () =>
+  spawnSync(join(root, "node_modules", ".bin", "node"), ["--version"]).status === 0;
 
 function installNode() {
   console.log(
-    "• Node 24: npm has skipped the install script of the package `node`, running it now",
+    "• Node: npm has skipped the install script of the package `node`, running it now",
   );
   spawnSync("npm", ["rebuild", "node", "--ignore-scripts=false"], {
     cwd: root,
@@ -78,16 +74,16 @@ function installNode() {
 
 function install() {
   if (!isInstalled()) installPackages();
-  if (!hasNode24()) installNode();
-  if (!hasNode24())
+  if (!hasNode()) installNode();
+  if (!hasNode())
     exitWithError(
-      "Node 24 is missing in node_modules; remedy: npm must be allowed to run the install script of the package `node` (allowScripts in package.json).",
+      "Node is missing in node_modules; remedy: npm must be allowed to run the install script of the package `node` (allowScripts in package.json).",
     );
 }
 
 // The lock lets only one process install at a time, because `npm ci` first deletes node_modules, including what another
 // process has just installed.
-if (!isInstalled() || !hasNode24())
+if (!isInstalled() || !hasNode())
   await withLock(join(root, ".data", "setup.lock"), install, (holder) =>
     console.log(`• dependencies: waiting for the installation by process ${holder}`),
   ).catch((error) => exitWithError(error.message));

@@ -36,7 +36,7 @@ jobs:
     timeout-minutes: 60
     # Without root on Debian and network namespaces, the browser tests, the three machines and one fault run would be skipped.
     container: &container
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --privileged
     steps:
       - &checkout

@@ -26,7 +26,7 @@ export const LATEST: Versions = {
 };
 
 /** The Node.js that package.json pins, and its release date, which Node.js itself does not report. */
-export const BUNDLED_NODE = { version: "24.24.0", releasedOn: "2026-12-10" } as const;
+export const BUNDLED_NODE = { version: "26.15.1", releasedOn: "2026-12-18" } as const;
 
 /** Returns a version's release series, which is its major and minor number. For example, `4.2.5` gives `4.2`. */
 export const toSeries = (version: string): string | undefined =>

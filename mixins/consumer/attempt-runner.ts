@@ -16,7 +16,6 @@ import {
 } from "../base/util/errors/failure.ts";
 import { describeError, logStack } from "../base/util/errors/report.ts";
 import { LogThrottle } from "../base/util/process/repeats.ts";
-import { groupBy } from "../base/util/values/records.ts";
 import { LetterClosed, recordDropped } from "../dead-letters/closed.ts";
 import type { DeadLetter } from "../dead-letters/dead-letter.ts";
 import { EventClosedError } from "../dead-letters/errors.ts";
@@ -100,7 +99,7 @@ export class AttemptRunner {
    * @throws any error of a handler or of MongoDB, after the transaction was rolled back
    */
   async runBatch(items: readonly WorkItem[]): Promise<readonly WorkItem[]> {
-    const copiesByEventId = groupBy(items, ({ event }) => event.eventId);
+    const copiesByEventId = Map.groupBy(items, ({ event }) => event.eventId);
     const firstCopies = new Set(
       [...copiesByEventId.values()].flatMap(([firstCopy]) => firstCopy ?? []),
     );

@@ -7,7 +7,6 @@ import { MAX_TIME_MS } from "../base/mongo/client.ts";
 import { libraryCollection } from "../base/mongo/library-collection.ts";
 import type { Rate } from "../base/util/process/traffic.ts";
 import { estimatePercentile } from "../base/util/values/durations.ts";
-import { groupBy } from "../base/util/values/records.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { readDatabases } from "../installation/databases.ts";
 import { readFlow, sumRates } from "./flow.ts";
@@ -42,8 +41,8 @@ export async function readConsumerStats(backbone: Backbone) {
     const database = databases.get(service) ?? backbone.settings.databaseOf(service);
     const groups = await groupOpenDeadLetters(backbone, database, service);
     const rates = consumerRates.filter((rate) => rate.service === service);
-    const ratesByType = groupBy(rates, ({ eventType }) => eventType);
-    const groupsByType = groupBy(groups, ({ _id }) => _id);
+    const ratesByType = Map.groupBy(rates, ({ eventType }) => eventType);
+    const groupsByType = Map.groupBy(groups, ({ _id }) => _id);
     const subscribedTypes = events.flatMap(({ eventType, consumers }) =>
       consumers.includes(service) ? eventType : [],
     );

@@ -5,7 +5,6 @@
 
 import { isWildcard } from "../base/amqp/names.ts";
 import type { Subscriber } from "../base/amqp/topology.ts";
-import { groupBy } from "../base/util/values/records.ts";
 
 export const RELEASES = "service_releases";
 
@@ -46,7 +45,7 @@ export function mergeReleases(
   releases: readonly Release[],
   windowMs: number,
 ): Subscriber[] {
-  return [...groupBy(releases, ({ service }) => service)].map(
+  return [...Map.groupBy(releases, ({ service }) => service)].map(
     ([service, serviceReleases]) => {
       const lastRunsUntil = Math.max(
         ...serviceReleases.map(({ runsUntil }) => runsUntil.getTime()),

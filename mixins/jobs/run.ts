@@ -19,7 +19,6 @@ import {
 import { later } from "../base/util/time/clock.ts";
 import { withTimeout } from "../base/util/time/in-time.ts";
 import { Checkpoint } from "../base/util/values/checkpoint.ts";
-import { groupBy } from "../base/util/values/records.ts";
 import type { SharedItem } from "../outbox/batching/group-commit.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
@@ -106,7 +105,7 @@ async function deleteClaimed<O extends string>(
   tx: Tx<O>,
   jobs: readonly JobDoc[],
 ): Promise<void> {
-  const deletions = [...groupBy(jobs, ({ token }) => token)].map(
+  const deletions = [...Map.groupBy(jobs, ({ token }) => token)].map(
     ([token, claimedJobs]) => ({
       deleteMany: { filter: { _id: { $in: claimedJobs.map(({ _id }) => _id) }, token } },
     }),

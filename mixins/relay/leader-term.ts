@@ -10,7 +10,6 @@ import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../base/contracts/tools.ts";
 import { isSharded } from "../base/mongo/sharding.ts";
 import { messageOfError } from "../base/util/errors/failure.ts";
-import { deferred } from "../base/util/values/deferred.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { BacklogAge } from "./backlog-age.ts";
 import {
@@ -98,7 +97,7 @@ export class LeaderTerm {
   readonly #backlog: BacklogAge;
   readonly #stream: ChangeStreamReader;
   #hasEnded = false;
-  readonly #endSignal = deferred<void>();
+  readonly #endSignal = Promise.withResolvers<void>();
   /** The resume token that `#saveCheckpoint` saved last. */
   #savedToken: ResumeToken | undefined;
   readonly #sweepRange: SweepRange;

@@ -12,7 +12,6 @@ import { withTemporaryChannel } from "../base/amqp/temporary-channel.ts";
 import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { messageOfError } from "../base/util/errors/failure.ts";
 import { inPages } from "../base/util/time/chunks.ts";
-import { groupBy } from "../base/util/values/records.ts";
 import { matches } from "../consumer/handler.ts";
 import { INBOX, type InboxEntry, RECOVERABLE_FILTER } from "../idempotency/inbox.ts";
 import { readDatabases } from "../installation/databases.ts";
@@ -43,8 +42,9 @@ async function* readSkippedEntries(
   consumer: string,
   subscribedAtByPattern: ReadonlyMap<string, Date>,
 ): AsyncGenerator<InboxEntry> {
-  for (const [subscribedAtMs, group] of groupBy([...subscribedAtByPattern], ([, date]) =>
-    date.getTime(),
+  for (const [subscribedAtMs, group] of Map.groupBy(
+    [...subscribedAtByPattern],
+    ([, date]) => date.getTime(),
   )) {
     const patterns = group.map(([pattern]) => pattern);
     const filter: Filter<InboxEntry> = {

@@ -3,7 +3,6 @@
  * a marker row, the barrier, and waits until the stream has read it. An earlier row that is still unpublished then was
  * really missed by the stream.
  */
-import { type Deferred, deferred } from "../base/util/values/deferred.ts";
 
 /**
  * A change stream without progress for this long counts as stalled. The relay then searches the outboxes for
@@ -13,7 +12,7 @@ export const STREAM_STALL_TIMEOUT_MS = 5_000;
 const STALL_CHECK_INTERVAL_MS = 250;
 
 export class SweepBarriers {
-  readonly #pendingBarriers = new Map<string, Deferred<void>>();
+  readonly #pendingBarriers = new Map<string, PromiseWithResolvers<void>>();
   /** Returns the milliseconds since the change stream last made progress. */
   readonly #stalledMs: () => number;
   #closeReason: string | undefined;
@@ -29,7 +28,7 @@ export class SweepBarriers {
   wait(id: string): Promise<void> {
     if (this.#closeReason !== undefined)
       return Promise.reject(new Error(this.#closeReason));
-    const barrier = deferred<void>();
+    const barrier = Promise.withResolvers<void>();
     const timer = setInterval(() => {
       if (this.#stalledMs() >= STREAM_STALL_TIMEOUT_MS) barrier.resolve();
     }, STALL_CHECK_INTERVAL_MS);

@@ -354,7 +354,7 @@ function* retryRefusedRows(
 ): Generator<SweepStep, { publishedCount: number; waitMs?: number }, unknown> {
   const filter = { ...REJECTED_ROWS, "refused.routingKey": routingKey };
   let publishedCount = 0;
-  for (let burstRemaining = 0; ; ) {
+  for (let burstRemaining = 0; ;) {
     const row = yield* runStep<"next">({ do: "next", database, filter });
     if (!row || !context.shouldContinue()) return { publishedCount };
     const isFirst = publishedCount === 0;

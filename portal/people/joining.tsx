@@ -30,7 +30,7 @@ export function InviteAll({
   async function invite({ text, has }: FormValues): Promise<void> {
     const body = { locale: text("language"), again: toInvite === 0 || has("again") };
     let sentCount = 0;
-    for (let isFinished = false; !isFinished; ) {
+    for (let isFinished = false; !isFinished;) {
       // Each batch runs as a separate action, so that it gets a new idempotency key. With the same key, the server
       // would just repeat its response to the previous batch.
       const batch = await runUserAction(() =>

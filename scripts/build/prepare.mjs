@@ -9,7 +9,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
-const node24 = join(root, "node_modules", ".bin", "node");
+const pinnedNode = join(root, "node_modules", ".bin", "node");
 const { npm_command: command, npm_config_local_prefix: project } = process.env;
 
 function run(program, ...args) {
@@ -20,5 +20,9 @@ function run(program, ...args) {
 
 const isOwnProject = project && existsSync(project) && realpathSync(project) === root;
 if (isOwnProject && ["ci", "install"].includes(command)) process.exit(0);
-if (!existsSync(node24)) run(process.execPath, "scripts/setup.mjs");
-run(node24, "--disable-warning=ExperimentalWarning", "scripts/build/build-product.ts");
+if (!existsSync(pinnedNode)) run(process.execPath, "scripts/setup.mjs");
+run(
+  pinnedNode,
+  "--disable-warning=ExperimentalWarning",
+  "scripts/build/build-product.ts",
+);

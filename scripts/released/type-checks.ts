@@ -60,7 +60,9 @@ export function toTypeChecks(declarations: Files, entries: readonly string[]): F
         throw new Error(`The entry ${entry} may only export names from other files.`);
       const file = join(currentFile, "..", statement.source.value);
       return statement.specifiers.flatMap((specifier) =>
-        specifier.type === "ExportSpecifier" && specifier.exported.type === "Identifier"
+        specifier.type === "ExportSpecifier" &&
+        specifier.local.type === "Identifier" &&
+        specifier.exported.type === "Identifier"
           ? {
               file: findOrigin(declarations, file, specifier.local.name),
               local: specifier.local.name,

@@ -48,10 +48,7 @@ run(async () => {
   else printSummary([{ passed: 1, failures: [] }]);
 });
 
-/**
- * Runs a command of the site's packages, such as `vitepress`. It uses the project's Node, because the system's Node may
- * be too old.
- */
+/** Runs a command of the site's packages, such as `vitepress`, on the project's Node. */
 const runTool = (name: string, ...args: string[]): Promise<number> =>
   execute(
     process.execPath,

@@ -11,8 +11,8 @@ const TIMEOUT_MS = 240_000;
 describe("event delivery simulation", () => {
   it(
     "all invariants hold in 300 random interleavings of faults",
-    () => {
-      const report = simulate({ runs: 300, seed: SEED });
+    async () => {
+      const report = await simulate({ runs: 300, seed: SEED });
       expect(report.failure).toBeUndefined();
       expect(report.runs).toBe(300);
       // Each of these faults must have occurred at least once.
@@ -40,8 +40,8 @@ describe("event delivery simulation", () => {
 
   it.each(Object.keys(mutants))(
     'detects the injected bug "%s"',
-    (name) => {
-      const report = simulate({
+    async (name) => {
+      const report = await simulate({
         runs: 400,
         seed: MUTANT_SEED,
         parts: mutants[name] ?? {},
@@ -52,7 +52,7 @@ describe("event delivery simulation", () => {
     TIMEOUT_MS,
   );
 
-  it("produces the same report for the same seed", () => {
+  it("produces the same report for the same seed", async () => {
     const runSimulation = () =>
       simulate({
         runs: 200,
@@ -60,6 +60,6 @@ describe("event delivery simulation", () => {
         parts: mutants["no mandatory"] ?? {},
         shrink: false,
       });
-    expect(runSimulation()).toEqual(runSimulation());
+    expect(await runSimulation()).toEqual(await runSimulation());
   });
 });

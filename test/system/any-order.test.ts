@@ -3,7 +3,7 @@
  * other scenarios.
  */
 import { it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { playInAnyOrder, story } from "../support/services/any-order.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
@@ -13,12 +13,12 @@ const billing = await setUpBilling();
 const world = await setUpBillingWithResidency();
 const seed = Number(process.env.SEED ?? 2);
 
-it.each(fc.sample(story, { seed, numRuns: 25 }))(
+it.each(await fc.sample(story, { seed, numRuns: 25 }))(
   `the same billing events give the same balances in any order (scenario %# of seed ${seed})`,
   (scenario) => playInAnyOrder(billing, scenario),
 );
 
-it.each(fc.sample(feeStory, { seed, numRuns: 25 }))(
+it.each(await fc.sample(feeStory, { seed, numRuns: 25 }))(
   "fees equal an independent calculation, in whatever order dated changes are entered: %j",
   (scenario) => playFees(world, scenario),
 );

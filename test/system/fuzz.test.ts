@@ -18,8 +18,8 @@ const SEED = 11;
 const TIMEOUT_MS = 240_000;
 
 describe("fuzzing the message decoder", () => {
-  it("each of 3,000 intact or corrupted messages is decoded or rejected with a known error", () => {
-    const { cases, outcomes, finding } = fuzzDecoder(registry, 3_000, SEED);
+  it("each of 3,000 intact or corrupted messages is decoded or rejected with a known error", async () => {
+    const { cases, outcomes, finding } = await fuzzDecoder(registry, 3_000, SEED);
     expect(finding).toBeUndefined();
     expect(cases).toBe(3_000);
     for (const outcome of [
@@ -32,9 +32,9 @@ describe("fuzzing the message decoder", () => {
       expect(outcomes[outcome]).toBeGreaterThan(0);
   });
 
-  it("the fuzzer reports a decoder that rejects intact messages", () => {
+  it("the fuzzer reports a decoder that rejects intact messages", async () => {
     const emptyRegistry = { ...registry, event: () => undefined };
-    expect(fuzzDecoder(emptyRegistry, 100, SEED).finding).toMatch(
+    expect((await fuzzDecoder(emptyRegistry, 100, SEED)).finding).toMatch(
       /a whole message is refused/,
     );
   });

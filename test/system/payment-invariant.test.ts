@@ -3,7 +3,7 @@
  * stuck. Set `PAYMENT_SEED` and `PAYMENT_RUNS` to try more sequences.
  */
 import { expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { setUpPaymentSteps } from "../support/fixtures/payment-steps.ts";
 
 const { begin } = await setUpPaymentSteps();
@@ -15,7 +15,7 @@ const anyStep = anyOf(
   ...["compensate", "refund", "minutesPass", "hoursPass"],
 );
 /** Random sequences of steps. The second step is always a payment, because a sequence without one would test nothing. */
-const sequences = fc.sample(
+const sequences = await fc.sample(
   fc.tuple(
     anyOf("minutesPass", "pauseOwners", "pauseBilling"),
     anyOf("pay", "payIntoDeadLetters"),
@@ -24,7 +24,7 @@ const sequences = fc.sample(
   {
     seed: Number(process.env.PAYMENT_SEED ?? 1),
     numRuns: Number(process.env.PAYMENT_RUNS ?? 12),
-    unbiased: true,
+    plugins: [fc.unbiased()],
   },
 );
 

@@ -10,7 +10,6 @@ import { AMQP_TLS, explainTlsError } from "../util/servers/tls-fault.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { withTimeout } from "../util/time/in-time.ts";
 import { Pause } from "../util/time/pause.ts";
-import { type Deferred, deferred } from "../util/values/deferred.ts";
 import { CLOSE_TIMEOUT_MS } from "./close-channel.ts";
 import { coalesceWrites } from "./coalesce-writes.ts";
 import { destroyConnection, REPLY_TIMEOUT_MS, ReplyDeadlines } from "./deadlines.ts";
@@ -45,7 +44,7 @@ interface ConnectLoop {
   /**
    * Resolves with the open connection, or with the next connection while there is none. Rejects when `stop` is called.
    */
-  connection: Deferred<ChannelModel>;
+  connection: PromiseWithResolvers<ChannelModel>;
   readonly pause: Pause;
 }
 
@@ -68,7 +67,7 @@ export class EventConnection {
   async start(): Promise<void> {
     if (this.#loop) return;
     const urls = parseAmqpUrls(this.#options.url);
-    const loop: ConnectLoop = { connection: deferred(), pause: new Pause() };
+    const loop: ConnectLoop = { connection: Promise.withResolvers(), pause: new Pause() };
     this.#loop = loop;
     const firstConnection = loop.connection.promise;
     void this.#keepConnected(loop, urls);
@@ -146,7 +145,7 @@ export class EventConnection {
       ...loadAmqpTlsFiles(firstUrl),
       clientProperties: { connection_name: name },
     });
-    const connectionClosed = deferred<void>();
+    const connectionClosed = Promise.withResolvers<void>();
     let isOpen = true;
     // Errors are handled in the `close` listener, which receives the same error.
     model.on("error", () => {});
@@ -155,7 +154,7 @@ export class EventConnection {
       connectionClosed.resolve();
       if (this.#model !== model) return;
       this.#model = undefined;
-      loop.connection = deferred();
+      loop.connection = Promise.withResolvers();
       logger.warn(
         `RabbitMQ: connection lost (${error?.message ?? "Connection closed"}).`,
       );

@@ -45,7 +45,7 @@ export function* copySteps(
 ): CopySteps {
   const fullCopy = buildCopy(queue, message, headers);
   let copy = fullCopy;
-  for (let missingCount = 0, refusalCount = 0; ; ) {
+  for (let missingCount = 0, refusalCount = 0; ;) {
     const outcome = (yield { do: "publish", copy }) as Outcome;
     if (outcome.kind === "routed") return undefined;
     if (outcome.kind === "unroutable") yield { do: "declare", tries: missingCount++ };

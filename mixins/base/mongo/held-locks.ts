@@ -10,7 +10,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { LockSharedError } from "../util/errors/errors.ts";
 import { withTimeout } from "../util/time/in-time.ts";
-import { deferred } from "../util/values/deferred.ts";
 import type { DocumentIds } from "./batching/batch.ts";
 import type { TransactionAttempt } from "./transaction-attempt.ts";
 
@@ -173,7 +172,7 @@ export class HeldLocks {
   }
 
   runInner<R>(work: () => Promise<R>): Promise<R> {
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const nestedTx: NestedTransaction = {
       outer: this.#branch.nestedTx,
       completion: promise,

@@ -4,7 +4,6 @@
  */
 
 import { NotFoundError } from "../../base/util/errors/errors.ts";
-import { groupBy } from "../../base/util/values/records.ts";
 import type {
   DiscardFailedRequest,
   FailedRow,
@@ -120,7 +119,7 @@ export class ClusterOutboxes {
       [...this.#services],
       (service) => this.#callService<OutboxState>(service, "outboxState", {}),
     );
-    const groups = groupBy(responses, ({ database }) => database);
+    const groups = Map.groupBy(responses, ({ database }) => database);
     return {
       outboxes: [...groups.values()] as [OutboxState, ...OutboxState[]][],
       unavailable,

@@ -7,7 +7,6 @@ import { abortOrphanedTransactions } from "../../base/mongo/orphans.ts";
 import { affectsAllOperations, isWriteConflict } from "../../base/util/errors/failure.ts";
 import { runDetached } from "../../base/util/process/async-context.ts";
 import type { BackgroundSlots } from "../../base/util/process/background-slots.ts";
-import { deferred } from "../../base/util/values/deferred.ts";
 import type { CallDeadline } from "../call-deadline.ts";
 
 export interface QueueItem {
@@ -66,7 +65,7 @@ export class CommitQueue<T extends QueueItem, R> {
    * @throws the error that the item would have caused in a transaction of its own
    */
   add(item: T): Promise<R> {
-    const { promise, resolve, reject } = deferred<R>();
+    const { promise, resolve, reject } = Promise.withResolvers<R>();
     const waitingItem = { ...item, enqueuedAt: performance.now(), resolve, reject };
     this.#waitingItems.push(waitingItem);
     this.#startIfDue();

@@ -10,7 +10,6 @@ import {
 } from "../../base/mongo/batching/send-writes.ts";
 import { RETRY_DEADLINE_MS, withTransaction } from "../../base/mongo/with-transaction.ts";
 import { formatId } from "../../base/util/values/ids.ts";
-import { groupBy } from "../../base/util/values/records.ts";
 import { type CallDeadline, throwIfLate } from "../call-deadline.ts";
 import { CommitQueue, type QueueItem } from "./commit-queue.ts";
 
@@ -107,10 +106,10 @@ const listTargets = ({ collection, writes }: CollectionWrites): string[] =>
 
 function mergeWrites(members: readonly WriteOnlyTransaction[]): CollectionWrites[] {
   const writeGroups = members.flatMap(({ writes }) => writes);
-  return [...groupBy(writeGroups, ({ collection }) => collection.namespace).values()].map(
-    (groups) => ({
-      collection: (groups[0] as CollectionWrites).collection,
-      writes: groups.flatMap(({ writes }) => writes),
-    }),
-  );
+  return [
+    ...Map.groupBy(writeGroups, ({ collection }) => collection.namespace).values(),
+  ].map((groups) => ({
+    collection: (groups[0] as CollectionWrites).collection,
+    writes: groups.flatMap(({ writes }) => writes),
+  }));
 }

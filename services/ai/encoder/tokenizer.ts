@@ -65,7 +65,7 @@ export function createTokenizer(vocabulary: string): Tokenizer {
  */
 function traceBack(splits: readonly Split[]): number[] {
   const tokens: number[] = [];
-  for (let end = splits.length - 1; end > 0; ) {
+  for (let end = splits.length - 1; end > 0;) {
     const { id, from } = splits[end] as Split;
     if (id !== UNKNOWN || tokens[0] !== UNKNOWN) tokens.unshift(id);
     end = from;

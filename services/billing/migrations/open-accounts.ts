@@ -209,7 +209,7 @@ function syncAllocations(
 /** Migrates the given invoices, which must belong to one building. */
 async function migrateInvoices(tx: AccountsTx, ids: readonly string[]): Promise<void> {
   const accountBook = new AccountBook(tx.now);
-  for (let idsToLoad = [...ids]; idsToLoad.length > 0; ) {
+  for (let idsToLoad = [...ids]; idsToLoad.length > 0;) {
     const loadedInvoices = await loadInto(tx, invoices, accountBook.invoices, {
       _id: { $in: idsToLoad },
     });

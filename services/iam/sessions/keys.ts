@@ -10,9 +10,9 @@ import {
   createPrivateKey,
   createPublicKey,
   generateKeyPairSync,
-  type JsonWebKey,
   type KeyObject,
   randomBytes,
+  type webcrypto,
 } from "node:crypto";
 import type { Collection, Db } from "mongodb";
 import type { Logger } from "#backbone";
@@ -123,7 +123,7 @@ export class Keyring {
   }
 
   /** Returns the public keys that are currently valid, for a JSON Web Key Set (RFC 7517). */
-  jwks(now: Date): JsonWebKey[] {
+  jwks(now: Date): webcrypto.JsonWebKey[] {
     return filterValidKeys(this.#keys, now).map(({ kid, publicKey }) => ({
       ...publicKey.export({ format: "jwk" }),
       kid,

@@ -45,7 +45,7 @@ export function afterQuietHours(
   if (!isQuiet(getMinuteOfDay(localTime), quietHours)) return now;
   localTime = localTime.startOf("minute");
   // Advances in small steps, so that an hour that daylight saving time skips or repeats is handled correctly.
-  for (let elapsedMinutes = 0; elapsedMinutes <= 2 * MINUTES_PER_DAY; ) {
+  for (let elapsedMinutes = 0; elapsedMinutes <= 2 * MINUTES_PER_DAY;) {
     const minutesLeft =
       (parseMinuteOfDay(quietHours.to) - getMinuteOfDay(localTime) + MINUTES_PER_DAY) %
       MINUTES_PER_DAY;

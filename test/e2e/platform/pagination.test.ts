@@ -65,7 +65,7 @@ describe("pagination and concurrent changes", () => {
     };
     const fetchChanges = async (path: string, since: string): Promise<Item[]> => {
       const found: Item[] = [];
-      for (let cursor = ""; ; ) {
+      for (let cursor = ""; ;) {
         const page = await rest.ok(
           200,
           rest.as(resident).get(`${path}?updatedSince=${since}&limit=1${cursor}`),

@@ -6,7 +6,7 @@
  */
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { BSON, MongoClient } from "mongodb";
 import { consumerMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
@@ -175,7 +175,7 @@ it("a random program that misuses the transaction API either commits all its wri
     for (const { outcome } of states) outcomes.add(outcome);
   };
   await fc.assert(
-    fc.asyncProperty(fc.array(program, { minLength: 2, maxLength: 5 }), check),
+    fc.property(fc.array(program, { minLength: 2, maxLength: 5 }), check),
     RUNS,
   );
   expect(outcomes).toEqual(new Set(["committed", 11_000, "TRANSACTION_ENDED"]));
@@ -220,7 +220,7 @@ it("a random program stores the same documents, or gets the same error, with lat
     expect(results).toEqual([expected, expected, expected]);
     outcomes.add(expected.outcome.code ?? expected.outcome.name ?? "committed");
   };
-  await fc.assert(fc.asyncProperty(writeProgram, check), RUNS);
+  await fc.assert(fc.property(writeProgram, check), RUNS);
   expect([...outcomes]).toEqual(
     expect.arrayContaining(["committed", 11_000, 121, "BSONVersionError"]),
   );

@@ -3,13 +3,13 @@
  * test/system/any-order.test.ts runs more.
  */
 import { it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { playInAnyOrder, story } from "../../support/services/any-order.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 
 const billing = await setUpBilling();
 
-it.each(fc.sample(story, { seed: 1, numRuns: 3 }))(
+it.each(await fc.sample(story, { seed: 1, numRuns: 3 }))(
   "the same billing events give the same balances in any order, scenario %#",
   (scenario) => playInAnyOrder(billing, scenario),
 );

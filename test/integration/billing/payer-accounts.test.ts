@@ -3,7 +3,7 @@
  * statement.
  */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { MongoClient } from "mongodb";
 import { newId } from "#backbone/basics";
 import { createWorld } from "#harness/cluster";
@@ -92,7 +92,7 @@ describe("random payment histories", () => {
   );
 
   it("the payer accounts always satisfy their invariants and agree with the ledger", async () => {
-    const history = fc.asyncProperty(steps, async (historySteps) => {
+    const history = fc.property(steps, async (historySteps) => {
       const { buildingId, numbered, charge, store, match } = await house();
       const first = await charge([numbered("Ann", 300), numbered("Bob", 300)]);
       for (const { what, payer, euros, day, pick } of historySteps) {

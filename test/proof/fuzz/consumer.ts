@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import amqp from "amqplib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Registry } from "#backbone/contracts";
 import {
   DEAD_LETTERS,
@@ -65,7 +65,7 @@ export async function fuzzConsumer({
     for (const emitter of [connection, channel]) emitter.on("error", () => {});
     const sentMessages: SentMessage[] = [];
     for (let offset = 0; offset < cases; offset += BATCH_SIZE) {
-      const batch = fc.sample(randomMessages(registry), {
+      const batch = await fc.sample(randomMessages(registry), {
         seed: seed + offset,
         numRuns: Math.min(BATCH_SIZE, cases - offset),
       });

@@ -3,7 +3,7 @@
  * code may throw.
  */
 import type { ConsumeMessage } from "amqplib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Registry } from "#backbone/contracts";
 import { decode } from "#backbone/operations";
 import { buildCopy, readDeliveryState } from "../../../mixins/base/amqp/delivery.ts";
@@ -30,23 +30,30 @@ export interface DecoderReport {
   finding: string | undefined;
 }
 
-export function fuzzDecoder(
+export async function fuzzDecoder(
   registry: Registry,
   cases: number,
   seed: number,
-): DecoderReport {
+): Promise<DecoderReport> {
+  let sentCount = 0;
   const outcomes: Record<string, number> = {};
   const property = fc.property(randomMessages(registry), (message) => {
+    sentCount++;
     const outcome = decodeAndCheck(message, registry);
     outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   });
-  const details = fc.check(property, {
-    seed,
-    numRuns: cases,
-    includeErrorInReport: true,
-  });
-  const finding = details.failed ? fc.defaultReportMessage(details) : undefined;
-  return { cases: details.numRuns, outcomes, finding };
+  const finding = await fc
+    .assert(property, {
+      seed,
+      numRuns: cases,
+      noDefaultPlugins: true,
+      plugins: [fc.defaultReporter({ includeErrorInReport: true })],
+    })
+    .then(
+      () => undefined,
+      (error: Error) => error.message,
+    );
+  return { cases: sentCount, outcomes, finding };
 }
 
 /**

@@ -2,7 +2,7 @@
  * Turns a valid request into requests whose fields are at or past their limits, and into requests with long, malformed
  * headers.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Operation, Schema } from "./operations.ts";
 import type { RequestDraft } from "./requests.ts";
 import { validValues } from "./values.ts";
@@ -87,7 +87,7 @@ const withoutNull = (schema: Schema): Schema =>
  * Returns the largest valid value for each field that is free text with a maximum length, or an array with a maximum
  * size.
  */
-function buildLargestValues(
+async function buildLargestValues(
   fields: Fields,
   makeText: (length: number) => string,
   maxSize: number,
@@ -103,7 +103,10 @@ function buildLargestValues(
     )
       values[name] = makeText(maxLength);
     if (maxItems && items && !items.enum)
-      values[name] = fc.sample(validValues(items, name), { seed: 1, numRuns: maxItems });
+      values[name] = await fc.sample(validValues(items, name), {
+        seed: 1,
+        numRuns: maxItems,
+      });
   }
   return values;
 }
@@ -124,11 +127,11 @@ function buildOversizedValue(schema: Schema, variant: number, maxSize: number): 
  * Generates the extreme requests for one operation from a valid request.
  * @param variant a number that varies the texts and headers between operations and seeds
  */
-export function* generateExtremes(
+export async function* generateExtremes(
   operation: Operation,
   validDraft: RequestDraft,
   variant: number,
-): Generator<ExtremeRequest> {
+): AsyncGenerator<ExtremeRequest> {
   yield* generateBodyExtremes(operation, validDraft, variant);
   yield* generateQueryExtremes(operation, validDraft, variant);
   const names = [
@@ -157,11 +160,11 @@ export function* generateExtremes(
     };
 }
 
-function* generateBodyExtremes(
+async function* generateBodyExtremes(
   { body }: Operation,
   validDraft: RequestDraft,
   variant: number,
-): Generator<ExtremeRequest> {
+): AsyncGenerator<ExtremeRequest> {
   const fields = body?.content.get(JSON_TYPE)?.schema.properties;
   if (!body || !fields) return;
   const contentType = [...body.content.keys()].indexOf(JSON_TYPE);
@@ -172,7 +175,7 @@ function* generateBodyExtremes(
     body: bodies.with(contentType, { ...bodies[contentType], ...values }),
   });
   for (const [kind, makeText] of Object.entries(TEXT_GENERATORS)) {
-    const values = buildLargestValues(fields, makeText, MAX_BODY_BYTES);
+    const values = await buildLargestValues(fields, makeText, MAX_BODY_BYTES);
     if (Object.keys(values).length > 0)
       yield {
         description: `a body at its limits, in ${kind}`,
@@ -199,11 +202,11 @@ function* generateBodyExtremes(
   };
 }
 
-function* generateQueryExtremes(
+async function* generateQueryExtremes(
   { parameters }: Operation,
   validDraft: RequestDraft,
   variant: number,
-): Generator<ExtremeRequest> {
+): AsyncGenerator<ExtremeRequest> {
   const fields: Fields = Object.fromEntries(
     parameters
       .filter((parameter) => parameter.in === "query")
@@ -215,7 +218,7 @@ function* generateQueryExtremes(
   const limit = fields.limit?.maximum && { limit: fields.limit.maximum };
   // The texts are limited to a ninth of the space, because a character takes up to 9 bytes in a URL.
   for (const [kind, makeText] of Object.entries(TEXT_GENERATORS)) {
-    const values = buildLargestValues(scalarFields, makeText, MAX_HEADER_BYTES / 9);
+    const values = await buildLargestValues(scalarFields, makeText, MAX_HEADER_BYTES / 9);
     if (Object.keys(values).length > 0)
       yield {
         description: `a query at its limits, in ${kind}`,

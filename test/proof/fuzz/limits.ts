@@ -2,7 +2,7 @@
  * Sends each API operation requests that are at or past its limits, one at a time, and measures how long each request
  * blocks the event loop.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   buildStatementFiles,
   buildUploadFiles,
@@ -125,7 +125,7 @@ class LimitTester {
         await this.#measure(operation, extreme.description, async () => extreme),
       );
     await measure({ description: "a usual request", draft, ...smallUpload });
-    for (const extreme of generateExtremes(operation, draft, seed))
+    for await (const extreme of generateExtremes(operation, draft, seed))
       await measure({ ...smallUpload, ...extreme });
     if (!maxBytes) return costs;
     for (const [description, build] of Object.entries(buildUploadFiles(maxBytes)))
@@ -225,14 +225,14 @@ class LimitTester {
     seed: number,
     overrides: Partial<ExtremeRequest>,
   ): Promise<RequestDraft> {
-    const candidates = fc
-      .sample(randomDrafts(operation), { seed: seed | 0, numRuns: MAX_DRAFTS })
-      .map((draft, n) => ({
-        ...draft,
-        corruptions: [],
-        headers: {},
-        ...(n === 0 && { caller: "admin" }),
-      }));
+    const candidates = (
+      await fc.sample(randomDrafts(operation), { seed: seed | 0, numRuns: MAX_DRAFTS })
+    ).map((draft, n) => ({
+      ...draft,
+      corruptions: [],
+      headers: {},
+      ...(n === 0 && { caller: "admin" }),
+    }));
     let bestDraft = candidates[0] as RequestDraft;
     for (const draft of candidates) {
       const { status, body } = (

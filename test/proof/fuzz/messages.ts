@@ -1,5 +1,6 @@
 /** Generates messages for the decoder and the consumers: valid messages, damaged messages, and random bytes. */
-import fc, { type Arbitrary } from "fast-check";
+import type { Arbitrary } from "fast-check";
+import * as fc from "fast-check";
 import { newId } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
 import { HEADER } from "#backbone/operations";

@@ -1,5 +1,6 @@
 /** Generates requests for one API operation. Most are valid, and the rest are corrupted in one or two places. */
-import fc, { type Arbitrary } from "fast-check";
+import type { Arbitrary } from "fast-check";
+import * as fc from "fast-check";
 import { ACTORS } from "#harness/matrix";
 import { IdPlaceholder, type IdPool, inferPathParameterType } from "./id-pool.ts";
 import type { Operation, Parameter } from "./operations.ts";

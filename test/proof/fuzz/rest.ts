@@ -2,9 +2,10 @@
  * Sends random requests to every operation of the OpenAPI document. It works in rounds, so that later rounds can use
  * the ids that earlier responses contained.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Rest } from "#harness/product";
 import { StartError } from "../../../cli/terminal/say.ts";
+import { checkProperty } from "../check-property.ts";
 import { Callers, type ResetLoginLimits } from "./callers.ts";
 import { findProblem } from "./check-response.ts";
 import { formatAsCurl, type RawResponse, send } from "./http.ts";
@@ -134,15 +135,15 @@ class RestFuzzer {
    */
   async run(operation: Operation, seed: number, numRuns: number): Promise<void> {
     let smallestFinding: Finding | undefined;
-    const property = fc.asyncProperty(randomDrafts(operation), async (draft) => {
+    const property = fc.property(randomDrafts(operation), async (draft) => {
       const finding = await this.#sendAndCheck(operation, draft);
       smallestFinding = finding ?? smallestFinding;
       return finding === undefined;
     });
-    const { failed, errorInstance } = await fc.check(property, {
+    const { failed, errorInstance } = await checkProperty(property, {
       seed: seed | 0,
       numRuns,
-      interruptAfterTimeLimit: 120_000,
+      plugins: [fc.interruptAfterTimeLimit(120_000)],
     });
     // A wrong response always sets `smallestFinding`. A failure without it is a bug in the fuzzer, so its error is
     // rethrown.

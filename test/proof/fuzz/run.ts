@@ -41,7 +41,7 @@ run(async () => {
     `${parts.map((part) => (part === "limits" ? part : `${part}: ${getCaseCount(part)} cases`)).join(", ")}; seed ${seed}`,
   );
   let findingCount = parts.includes("decoder")
-    ? printDecoderReport(fuzzDecoder(registry, getCaseCount("decoder"), seed))
+    ? printDecoderReport(await fuzzDecoder(registry, getCaseCount("decoder"), seed))
     : 0;
   const productParts = parts.filter((part) => part !== "decoder");
   if (productParts.length > 0) findingCount += await fuzzProduct(productParts, args);

@@ -1,5 +1,6 @@
 /** Generators of values that satisfy a JSON Schema, and of hostile values that are likely to trigger bugs. */
-import fc, { type Arbitrary } from "fast-check";
+import type { Arbitrary } from "fast-check";
+import * as fc from "fast-check";
 import { FORMATS as TEXTS } from "../../../mixins/base/contracts/schema/formats.ts";
 import { IdPlaceholder, inferFieldType } from "./id-pool.ts";
 import type { Schema } from "./operations.ts";

@@ -132,14 +132,14 @@ function* ackFirst(...args: Parameters<typeof deliverySteps>): DeliverySteps {
   const ack: DeliveryStep = { do: "ack", result: "handled" };
   yield ack;
   const steps = deliverySteps(...args);
-  for (let next = steps.next(); !next.done; )
+  for (let next = steps.next(); !next.done;)
     next = steps.next(next.value.do === "ack" ? undefined : yield next.value);
 }
 
 /** A deliberate bug: acks a failed message before its copy in the retry or dead-letter queue is confirmed. */
 function* ackBeforeCopy(...args: Parameters<typeof deliverySteps>): DeliverySteps {
   const steps = deliverySteps(...args);
-  for (let next = steps.next(); !next.done; ) {
+  for (let next = steps.next(); !next.done;) {
     if (next.value.do === "move on") yield { do: "ack", result: "moved on" };
     next = steps.next(yield next.value);
   }
@@ -148,7 +148,7 @@ function* ackBeforeCopy(...args: Parameters<typeof deliverySteps>): DeliveryStep
 /** A deliberate bug: retries a failed message for ever instead of making it a dead letter. */
 function* retryForever(...args: Parameters<typeof deliverySteps>): DeliverySteps {
   const steps = deliverySteps(...args);
-  for (let next = steps.next(); !next.done; ) {
+  for (let next = steps.next(); !next.done;) {
     const step = next.value;
     const wouldDeadLetter = step.do === "move on" && step.step.kind === "dead-letter";
     next = steps.next(

@@ -17,7 +17,7 @@ run(async () => {
   const { runs, seed, mutant } = readArguments();
   const startedAt = performance.now();
   say(`${runs} runs, seed ${seed}${mutant ? `, mutant: ${mutant}` : ""}`);
-  const report = simulate({
+  const report = await simulate({
     runs,
     seed,
     ...(mutant !== undefined && { parts: mutants[mutant] ?? {} }),

@@ -1,5 +1,6 @@
 /** Runs the simulation many times with fast-check, which reduces a failing run to the shortest one that still fails. */
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { checkProperty } from "../check-property.ts";
 import { type Parts, realParts } from "./parts.ts";
 import { World } from "./world.ts";
 
@@ -23,7 +24,7 @@ export interface SimulationReport {
 
 const MAX_RANDOM_NUMBERS = 400;
 
-export function simulate(options: SimulationOptions): SimulationReport {
+export async function simulate(options: SimulationOptions): Promise<SimulationReport> {
   const { runs, seed, parts = {}, onProgress, shrink = true } = options;
   const actionCounts: Record<string, number> = {};
   let completedRuns = 0;
@@ -37,7 +38,11 @@ export function simulate(options: SimulationOptions): SimulationReport {
     for (const name of world.log) actionCounts[name] = (actionCounts[name] ?? 0) + 1;
     if (++completedRuns % 1_000 === 0) onProgress?.(completedRuns);
   });
-  const details = fc.check(property, { seed, numRuns: runs, endOnFailure: !shrink });
+  const details = await checkProperty(property, {
+    seed,
+    numRuns: runs,
+    endOnFailure: !shrink,
+  });
   const [numbers] = details.counterexample ?? [];
   return {
     runs: details.numRuns,

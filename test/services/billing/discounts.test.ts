@@ -3,7 +3,7 @@
  * manager has marked as a discount.
  */
 import { expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { setUpBillingWithResidency } from "../../support/services/fee-houses.ts";
 
 const { billing, records, bill, openHouse } = await setUpBillingWithResidency();
@@ -146,7 +146,7 @@ const anyStep = fc.oneof(
   step("draft"),
 );
 /** Random sequences of steps. Set `DISCOUNT_SEED` and `DISCOUNT_RUNS` to try more. */
-const histories = fc.sample(
+const histories = await fc.sample(
   fc.tuple(
     fc.constantFrom("unit", "share"),
     noteStep,
@@ -155,7 +155,7 @@ const histories = fc.sample(
   {
     seed: Number(process.env.DISCOUNT_SEED ?? 1),
     numRuns: Number(process.env.DISCOUNT_RUNS ?? 12),
-    unbiased: true,
+    plugins: [fc.unbiased()],
   },
 );
 

@@ -3,13 +3,13 @@
  * test/system/any-order.test.ts runs more scenarios.
  */
 import { it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { setUpBillingWithResidency } from "../../support/services/fee-houses.ts";
 import { feeStory, playFees } from "../../support/services/fee-model.ts";
 
 const world = await setUpBillingWithResidency();
 
-it.each(fc.sample(feeStory, { seed: 1046, numRuns: 3 }))(
+it.each(await fc.sample(feeStory, { seed: 1046, numRuns: 3 }))(
   "fees match an independent calculation, in whatever order the dated changes are entered: %j",
   (story) => playFees(world, story),
 );

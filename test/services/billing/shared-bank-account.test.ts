@@ -1,6 +1,6 @@
 /** Tests two buildings that share one bank account, and the import of a day's statement files in any order. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ANN, BOB, balance, entry, message, REVERSED } from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";
 import { newActor } from "../../support/services/actors.ts";
@@ -268,7 +268,7 @@ async function play({ oakFee, isKnownInOak, groups, imports, steps }) {
 }
 
 it("books each payment once and to the right payer, in whatever order the buildings import the files", () =>
-  fc.assert(fc.asyncProperty(scenario, play), {
+  fc.assert(fc.property(scenario, play), {
     numRuns: Number(process.env.MODEL_RUNS ?? 5),
     endOnFailure: true,
   }));

@@ -3,7 +3,7 @@
  * also makes mistakes and undoes them. Set MISTAKE_RUNS to try more histories.
  */
 import { expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DAY_MS } from "#backbone/basics";
 import {
   POSTINGS,
@@ -193,7 +193,7 @@ const onePerKind = { minLength: KINDS.length, maxLength: KINDS.length };
 it(
   "undoing a mistake restores the ledger balances of every day in the open period, and changes no closed period",
   async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.shuffledSubarray(KINDS, onePerKind),
       fc.array(rounds, onePerKind),
       async (kinds, history) => {
@@ -235,7 +235,8 @@ it(
     await fc.assert(property, {
       numRuns: RUNS,
       endOnFailure: true,
-      includeErrorInReport: true,
+      noDefaultPlugins: true,
+      plugins: [fc.defaultReporter({ includeErrorInReport: true })],
     });
   },
   RUNS * 90_000,

@@ -3,7 +3,7 @@
  * it.
  */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DAY_MS, HOUR_MS, later, newId } from "#backbone/basics";
 import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
 import schema from "../../../services/tickets/tickets.service.ts";
@@ -413,7 +413,7 @@ it("in random sequences of actions, a ticket that alerted staff stays open and u
     }
   }
 
-  await fc.assert(fc.asyncProperty(sequences, play), {
+  await fc.assert(fc.property(sequences, play), {
     seed: Number(process.env.DANGER_SEED ?? 1),
     numRuns: Number(process.env.DANGER_RUNS ?? 20),
   });

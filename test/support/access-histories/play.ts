@@ -3,7 +3,7 @@
  * law: nobody whose reason has ended gets in again by something older, or reads or is sent what is written later.
  */
 import { it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { MINUTE_MS } from "#backbone/basics";
 import { EventStreamClient } from "#harness/listener";
 import { setUp } from "../fixtures/set-up.ts";
@@ -21,7 +21,7 @@ export async function testHistories(defaultSeed: number, defaultRuns: number) {
   it.each(Array.from({ length: runs }, (_, run) => run))(
     `with seed ${seed}, nobody who has left gets in or reads on in history %i`,
     async (run) => {
-      const history = begin(await buildHouse(office, run), seed * 100_003 + run);
+      const history = await begin(await buildHouse(office, run), seed * 100_003 + run);
       try {
         await play(history);
       } catch (error) {
@@ -34,8 +34,8 @@ export async function testHistories(defaultSeed: number, defaultRuns: number) {
   );
 }
 
-function begin(house, seed: number) {
-  const numbers = fc.sample(fc.nat(), { seed, numRuns: 3_000, unbiased: true });
+async function begin(house, seed: number) {
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 3_000 });
   const random = () => numbers.pop() / 2 ** 31;
   const pick = (items) => items[Math.floor(random() * items.length)];
   const newWord = () =>

@@ -3,7 +3,7 @@
  * person can read and do with a model.
  */
 import { expect } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DateTime } from "luxon";
 import { seedFees } from "#harness/fee-house";
 import type { Body, Person } from "#harness/product";
@@ -35,7 +35,7 @@ export const openCareers = (defer: Defer) =>
 type Product = Awaited<ReturnType<typeof openCareers>>;
 
 async function createScene({ rest, admin, broker }: Product, seed: number) {
-  const numbers = fc.sample(fc.nat(), { seed, numRuns: 10_000, unbiased: true });
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 10_000 });
   let count = 0;
   /**
    * Sends a request as `caller`. After a 401 it logs in again and retries, because a change of roles ends a user's

@@ -146,7 +146,7 @@ export async function setUpMoneyHouse() {
     },
     async list(path: string, who = admin) {
       const items = [];
-      for (let cursor = ""; cursor !== null; ) {
+      for (let cursor = ""; cursor !== null;) {
         const page = await attempt(
           who,
           "GET",

@@ -4,7 +4,7 @@
  * provider is paid by transfer. A step with "@late" happens while billing's consumer is paused, and one with "@wait"
  * while the job `send-refund` is paused. The kind "account" is a job that the building pays by bank transfer.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const PHASES = {
   cancel: "cancelled",
@@ -65,8 +65,8 @@ function weighMoney({ phase, mode, dispute, card, hasRefund }) {
   };
 }
 
-export function inventHistories(seed: number, count: number): string[] {
-  const numbers = fc.sample(fc.nat(), { seed, numRuns: 40 * count, unbiased: true });
+export async function inventHistories(seed: number, count: number): Promise<string[]> {
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 40 * count });
   const random = () => numbers.pop() / 2 ** 31;
   function pick(weights) {
     let left = random() * Object.values(weights).reduce((sum, weight) => sum + weight);

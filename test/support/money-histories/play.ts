@@ -27,7 +27,7 @@ export async function testHistories(
   const { MONEY_SEED = seed, MONEY_RUNS = runs, MONEY_HISTORIES } = process.env;
   const texts = MONEY_HISTORIES?.split(";") ?? [
     ...given,
-    ...inventHistories(Number(MONEY_SEED), Number(MONEY_RUNS)),
+    ...(await inventHistories(Number(MONEY_SEED), Number(MONEY_RUNS))),
   ];
   const house = await setUpMoneyHouse();
   for (let first = 0; first < texts.length; first += BATCH_SIZE) {

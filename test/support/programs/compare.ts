@@ -3,7 +3,7 @@
  * produce the same data, events, responses, dead letters and failed jobs.
  */
 import { expect } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { BatchBackoff } from "../../../mixins/consumer/batching/batch-backoff.ts";
 import { checkExpected } from "./expected.ts";
 import { rounds } from "./generate.ts";
@@ -47,12 +47,15 @@ export async function openComparison(defer) {
   /** Compares random rounds of programs. Set `PLAIN_RUNS` and `PLAIN_SEED` to try more. */
   const search = (runs, seed) =>
     fc.assert(
-      fc.asyncProperty(rounds, async (round) => void (await compare(round))),
+      fc.property(rounds, async (round) => void (await compare(round))),
       {
         numRuns: Number(process.env.PLAIN_RUNS ?? runs),
         seed: Number(process.env.PLAIN_SEED ?? seed),
-        interruptAfterTimeLimit: 500_000,
-        includeErrorInReport: true,
+        noDefaultPlugins: true,
+        plugins: [
+          fc.interruptAfterTimeLimit(500_000),
+          fc.defaultReporter({ includeErrorInReport: true }),
+        ],
         endOnFailure: true,
       },
     );

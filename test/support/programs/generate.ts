@@ -3,7 +3,7 @@
  * crowds. A crowd is a group of programs that start together and run the same steps, except for injected failures
  * ("accidents").
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Steps on the program's own rows that use nothing but `tx`. */
 const THROUGH_TX = [

@@ -1,5 +1,5 @@
 /** Generates programs of writes whose values are hard to copy, and change after each call. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { BSON } from "mongodb";
 
 class Money {

@@ -4,7 +4,7 @@
  * end, their books must agree on every day that is not closed.
  */
 import { expect } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DAY_MS, newId } from "#backbone/basics";
 import { addDays, toLocalDay } from "../../../services/billing/documents/basics/days.ts";
 import {

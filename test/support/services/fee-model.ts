@@ -4,7 +4,7 @@
  * that is not closed, each payer must owe what the model calculates day by day from the true facts.
  */
 import { expect } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { addDays, toLocalDay } from "../../../services/billing/documents/basics/days.ts";
 import { getNextPeriodStart } from "../../../services/billing/sources/house-fees/calendar.ts";
 

@@ -63,7 +63,7 @@ export async function readEverything(
 ): Promise<Reading[]> {
   const readings: Reading[] = [];
   const requestedPaths = new Set<string>();
-  for (let before = -1; before < requestedPaths.size; ) {
+  for (let before = -1; before < requestedPaths.size;) {
     before = requestedPaths.size;
     for (const operation of routes)
       for (const place of expandPaths(operation.path, readings)) {

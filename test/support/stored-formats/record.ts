@@ -345,7 +345,7 @@ async function quiet({ client, env }: World): Promise<void> {
         sum += await db.collection(name).countDocuments({ fence: { $exists: false } });
     return sum;
   };
-  for (let before = -1, now = await count(); before !== now; ) {
+  for (let before = -1, now = await count(); before !== now;) {
     await delay(QUIET_MS);
     [before, now] = [now, await count()];
   }

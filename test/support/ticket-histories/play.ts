@@ -1,6 +1,6 @@
 /** Plays seeded random histories of tickets, people and bookings through the REST API, and checks their laws. */
 import { it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { setUp } from "../fixtures/set-up.ts";
 import { HOMES, ignoreRejection, isFinal, openHouse } from "./house.ts";
 import { checkStep, listFollowers, same } from "./step-laws.ts";
@@ -41,7 +41,7 @@ export async function testHistories(
 async function begin(house, seed: number, run: number) {
   await house.resetPeople();
   await house.takeNotices();
-  const numbers = fc.sample(fc.nat(), { seed, numRuns: 3_000, unbiased: true });
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 3_000 });
   const random = () => numbers.pop() / 2 ** 31;
   const pick = (items) => items[Math.floor(random() * items.length)];
   const newWord = () =>

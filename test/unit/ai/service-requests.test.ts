@@ -1,6 +1,6 @@
 /** Tests how the built-in AI classifies a resident's request for a marketplace service. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { detectLanguage, propose } from "../../../services/ai/local/request.ts";
 import { categories } from "../../../services/marketplace/schemas.ts";
 
@@ -36,8 +36,8 @@ describe("classification of service requests", () => {
     expect(detectLanguage("Тече кран.")).toBe("uk");
   });
 
-  it("any text gets a valid listing category", () => {
-    fc.assert(
+  it("any text gets a valid listing category", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (text) => {
         const { category, confidence } = propose(text);
         expect(categories).toContain(category);

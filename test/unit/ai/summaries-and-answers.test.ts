@@ -1,6 +1,6 @@
 /** Tests AI summaries, answers with their sources, and the masking of personal data for external providers. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { newId } from "#backbone/basics";
 import { extractWords, parseQueryWords } from "#shared/text/words";
 import { createMask } from "../../../services/ai/http/masking.ts";
@@ -295,7 +295,7 @@ describe("masking of personal data", () => {
     }
   });
 
-  it("unmasking a masked text returns the original text", () => {
+  it("unmasking a masked text returns the original text", async () => {
     const word = fc.constantFrom(
       "Ann",
       "a@b.example",
@@ -305,7 +305,7 @@ describe("masking of personal data", () => {
       "4111111111111111",
       ".",
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 20 }), (words) => {
         const mask = createMask(["Ann"], "def");
         expect(mask.show(mask.hide(words.join(" ")))).toBe(words.join(" "));

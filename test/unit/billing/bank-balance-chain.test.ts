@@ -1,6 +1,6 @@
 /** Tests the daily balances from bank statements, and the detection of gaps between them. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   type BankDay,
   findBalanceMismatches,
@@ -72,8 +72,8 @@ describe("mismatches between bank balances and booked transfers", () => {
     { maxLength: 20 },
   );
 
-  it("the reported mismatches add up to the real difference, and each includes a day with a missing or duplicate transfer", () => {
-    fc.assert(
+  it("the reported mismatches add up to the real difference, and each includes a day with a missing or duplicate transfer", async () => {
+    await fc.assert(
       fc.property(history, (steps) => {
         const days = steps.map((step, index) => {
           const opening = 100 + sumAmounts(steps.slice(0, index));

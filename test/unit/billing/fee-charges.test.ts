@@ -1,6 +1,6 @@
 /** Tests how much house fee each unit owes for a period, exact to the day and the cent. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   computeDueTime,
   countDays,
@@ -176,12 +176,12 @@ describe("change of payer within a period", () => {
 describe("charge plans", () => {
   const owners = [holder("p")];
 
-  it("the charges of a share-based plan add up to its amount, for any shares and move dates", () => {
+  it("the charges of a share-based plan add up to its amount, for any shares and move dates", async () => {
     const cuts = fc.uniqueArray(fc.integer({ min: 1, max: 9_999 }), {
       minLength: 1,
       maxLength: 30,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         cuts,
         fc.integer({ min: 100, max: 9_999_999 }),

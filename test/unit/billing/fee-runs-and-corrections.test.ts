@@ -1,6 +1,6 @@
 /** Tests that fee runs and corrections charge each day of a unit once, to the right payer. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { countDays } from "../../../services/billing/sources/house-fees/calendar.ts";
 import {
   checkPayers,
@@ -93,13 +93,13 @@ const histories = fc
 const amounts = fc.integer({ min: 1_000, max: 9_999_999 });
 
 describe("fee runs", () => {
-  it("a fee run adds exactly the missing charges, even after late changes and discarded drafts", () => {
+  it("a fee run adds exactly the missing charges, even after late changes and discarded drafts", async () => {
     const rounds = fc.array(fc.record({ known: fc.nat(63), kept: fc.nat(63) }), {
       maxLength: 4,
     });
     const pickByBits = <T>(items: T[], bits: number): T[] =>
       items.filter((_, index) => bits & (1 << index));
-    fc.assert(
+    await fc.assert(
       fc.property(histories, amounts, rounds, (holders, amount, earlier) => {
         const run = (knownHolders: Holder[], invoices: FeeInvoice[]) => [
           ...invoices,
@@ -130,8 +130,8 @@ describe("fee runs", () => {
     );
   });
 
-  it("after a change of payers, no day is charged twice, and a correction charges each day to the right payer", () => {
-    fc.assert(
+  it("after a change of payers, no day is charged twice, and a correction charges each day to the right payer", async () => {
+    await fc.assert(
       fc.property(
         histories,
         histories,

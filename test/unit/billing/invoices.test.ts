@@ -1,6 +1,6 @@
 /** Tests invoice totals, numbers, payment references and status transitions. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { buildDraft, buildIssuedInvoice, buildLine, NOW } from "#harness/invoice";
 import type { Actor } from "#shared/actor";
 import {
@@ -58,7 +58,7 @@ describe("invoice totals", () => {
     expect(lines.map((invoiceLine) => invoiceLine.net)).toEqual([9, 8, 8]);
   });
 
-  it("lines, taxes, net and total always add up, in any currency", () => {
+  it("lines, taxes, net and total always add up, in any currency", async () => {
     const lines = fc.array(
       fc.record({
         unitPrice: fc.integer({ min: 0, max: 90_000 }),
@@ -67,7 +67,7 @@ describe("invoice totals", () => {
       }),
       { minLength: 1, maxLength: 20 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(lines, fc.constantFrom("EUR", "JPY", "KWD"), (rows, currency) => {
         const invoiceLines = rows.map(({ unitPrice, taxRate, quantity }) =>
           buildLine(unitPrice, taxRate, { quantity }),
@@ -229,13 +229,13 @@ describe("credit notes", () => {
   }
   const sum = (items, field) => items.reduce((total, item) => total + item[field], 0);
 
-  it("any series of credit notes reverses exactly the amount and the tax of each rate", () => {
+  it("any series of credit notes reverses exactly the amount and the tax of each rate", async () => {
     const invoice = buildIssuedInvoice([
       buildLine(1_234),
       buildLine(777, 700),
       buildLine(13, 0),
     ]);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 160 }), { maxLength: 12 }),
         (parts) => {
@@ -273,9 +273,9 @@ describe("payment references (ISO 11649)", () => {
     expect(isReference("RF18")).toBe(false);
   });
 
-  it("a reference built from an invoice number is found within a transfer's text", () => {
+  it("a reference built from an invoice number is found within a transfer's text", async () => {
     const prefix = fc.stringMatching(/^[A-Z]{1,8}$/);
-    fc.assert(
+    await fc.assert(
       fc.property(
         prefix,
         fc.integer({ min: 1, max: 999_999 }),

@@ -1,6 +1,6 @@
 /** Tests money arithmetic in whole minor units, such as cents, and the balancing of ledger entries. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { findCurrencyProblem, getCurrencyDigits } from "#shared/formats/currency";
 import { formatCurrency, toDecimalString } from "#shared/money";
 import {
@@ -61,12 +61,12 @@ describe("money", () => {
       );
   });
 
-  it("splits an amount into integer parts that add up to it, each within one cent of its exact share", () => {
+  it("splits an amount into integer parts that add up to it, each within one cent of its exact share", async () => {
     const weights = fc.array(fc.integer({ min: 0, max: 10_000 }), {
       minLength: 1,
       maxLength: 40,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         amounts,
         weights.filter((weightList) => weightList.some((weight) => weight > 0)),
@@ -95,14 +95,14 @@ describe("money", () => {
     expect(() => splitByWeights(100, [0, 0])).toThrow(RangeError);
   });
 
-  it("rounds a share exactly, with halves away from zero", () => {
+  it("rounds a share exactly, with halves away from zero", async () => {
     expect([
       computeShare(1, 1, 2),
       computeShare(-1, 1, 2),
       computeShare(1, 49, 100),
       computeShare(-1, 1, 3),
     ]).toEqual([1, -1, 0, 0]);
-    fc.assert(
+    await fc.assert(
       fc.property(amounts, rates, (amount, rate) => {
         const share = computeShare(amount, rate, 10_000);
         const doubledError =

@@ -1,6 +1,6 @@
 /** Tests allocating payments, finding a payer's account, and matching bank transfers. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { newId } from "#backbone/basics";
 import { buildIssuedInvoice, buildLine, NOW } from "#harness/invoice";
 import { findAllocationFaults } from "#harness/payer-accounts";
@@ -40,7 +40,7 @@ describe("AccountBook", () => {
   });
   const sample = buildIssuedInvoice([buildLine(1)]);
 
-  it("random operations never create or lose money, or move it between accounts or currencies", () => {
+  it("random operations never create or lose money, or move it between accounts or currencies", async () => {
     const history = fc.property(
       fc.array(step, { maxLength: 40, size: "max" }),
       (steps) => {
@@ -115,7 +115,7 @@ describe("AccountBook", () => {
         expect(isUndone || unpaid.length === 0).toBe(true);
       },
     );
-    fc.assert(history, { numRuns: 300 });
+    await fc.assert(history, { numRuns: 300 });
   });
 });
 

@@ -1,6 +1,6 @@
 /** Tests how a payment follows the state at its payment provider, and the rules for polling, refunds and disputes. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   applyRemoteState,
   cancelLocally,
@@ -65,13 +65,13 @@ const remotePayment = (
 });
 
 describe("payment status", () => {
-  it("only legal transitions happen, whatever states the provider reports and in whatever order", () => {
+  it("only legal transitions happen, whatever states the provider reports and in whatever order", async () => {
     const remoteState = fc.record({
       status: fc.constantFrom("requires_action", "processing", "succeeded", "cancelled"),
       declines: fc.integer({ min: 0, max: 9 }),
       minutes: fc.integer({ min: 0, max: 30 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(remoteState, { maxLength: 12 }),
         fc.boolean(),
@@ -246,9 +246,9 @@ describe("disputes", () => {
 });
 
 describe("chargebacks", () => {
-  it("splits a chargeback into the payer's debt and a write-off, and the debt never exceeds the unrefunded amount", () => {
+  it("splits a chargeback into the payer's debt and a write-off, and the debt never exceeds the unrefunded amount", async () => {
     const sum = fc.integer({ min: 0, max: 1_200 });
-    fc.assert(
+    await fc.assert(
       fc.property(sum, sum, (refundedAmount, lostAmount) => {
         const chargeback = { kind: "chargeback" as const, offset: 0, writtenOff: 0 };
         const after = allocateLostAmount(

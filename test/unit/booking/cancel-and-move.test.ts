@@ -1,7 +1,7 @@
 /** Tests cancelling and moving a booking, and the refunds that result. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   cancel,
   checkMovable,
@@ -54,8 +54,8 @@ describe("cancellation", () => {
       previewCancel({ ...paid, status: "pending_payment" }, ann, now).refundAmount,
     ).toBe(0);
   });
-  it("the refund equals the previewed amount", () => {
-    fc.assert(
+  it("the refund equals the previewed amount", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 72 * 60 }),
         fc.integer({ min: 0, max: 10_000 }),
@@ -91,12 +91,12 @@ describe("cancellation", () => {
       codeOf(() => cancel({ ...paid, status: "completed" }, ann, undefined, now)),
     ).toBe("ILLEGAL_BOOKING_STEP");
   });
-  it("if the policy's refund rates decrease, a later cancellation never refunds more, and never more than the price", () => {
+  it("if the policy's refund rates decrease, a later cancellation never refunds more, and never more than the price", async () => {
     const tiers = fc.array(
       fc.record({ hoursBefore: fc.nat(100), refundPercent: fc.nat(100) }),
       { maxLength: 5 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(tiers, fc.nat(6_000), fc.nat(100_000), (policy, minutes, amount) => {
         const decreasingPolicy = policy.map((tier) => ({
           ...tier,

@@ -2,7 +2,7 @@
  * Tests that claims (five-minute reservations) and the availability view agree with each other and with a simple count.
  */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   addBuffers,
   chooseFreeSeats,
@@ -65,8 +65,8 @@ describe("claiming slots for a booking", () => {
     bufferAfterMinutes: fc.constantFrom(0, 30, 120),
   });
 
-  it("no place in a slot is claimed twice, and a booking is rejected only if the capacity is reached", () => {
-    fc.assert(
+  it("no place in a slot is claimed twice, and a booking is rejected only if the capacity is reached", async () => {
+    await fc.assert(
       fc.property(rules, fc.array(hours, { maxLength: 40 }), (rule, spans) => {
         const resource = bookable({ openingHours: ALWAYS_OPEN, ...rule });
         const results = book(resource, spans);
@@ -111,8 +111,8 @@ describe("claiming slots for a booking", () => {
     expect(chooseFreeSeats(span, 1, second)).toBeUndefined();
   });
 
-  it("a slot can be claimed exactly if availability shows it as free", () => {
-    fc.assert(
+  it("a slot can be claimed exactly if availability shows it as free", async () => {
+    await fc.assert(
       fc.property(rules, fc.array(hours, { maxLength: 25 }), (rule, spans) => {
         const resource = bookable({ openingHours: ALWAYS_OPEN, ...rule }, "UTC");
         const bookings = book(resource, spans).filter((booking) => booking !== undefined);

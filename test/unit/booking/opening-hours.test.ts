@@ -1,7 +1,7 @@
 /** Tests opening hours: their slots, hours past midnight, and contradictory rules. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DateTime } from "luxon";
 import { checkSpan, parseTime } from "../../../services/booking/bookings/period.ts";
 import { computeAvailability } from "../../../services/booking/resources/availability.ts";
@@ -39,8 +39,8 @@ describe("slots", () => {
     })
     .filter(({ a, b }) => a !== b && a < "24:00");
 
-  it("slots are bookable, don't overlap and lie within the opening hours, in any time zone and on any day", () => {
-    fc.assert(
+  it("slots are bookable, don't overlap and lie within the opening hours, in any time zone and on any day", async () => {
+    await fc.assert(
       fc.property(
         rules,
         ({ zone: timeZone, step: slotMinutes, day: ahead, a, b, unit }) => {
@@ -77,13 +77,13 @@ describe("slots", () => {
     );
   });
 
-  it("parses a local time exactly, or rejects it as skipped or ambiguous at a daylight saving change", () => {
+  it("parses a local time exactly, or rejects it as skipped or ambiguous at a daylight saving change", async () => {
     const moment = fc.date({
       min: new Date("2027-01-01"),
       max: new Date("2028-01-01"),
       noInvalidDate: true,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(zone, moment, (timeZone, date) => {
         const text = DateTime.fromJSDate(date, { zone: "UTC" }).toFormat(
           "yyyy-MM-dd'T'HH:mm",

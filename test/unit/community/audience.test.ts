@@ -1,7 +1,7 @@
 /** Tests who can see a community post. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Home } from "#shared/access/homes";
 import type { Actor, Role } from "#shared/actor";
 import {
@@ -148,8 +148,8 @@ const toPerson = ({ userId, memberships, roles }: Actor): PersonDoc => {
 };
 
 describe("visibility of posts", () => {
-  it("the feed's database filter and canSee agree for every user and post", () => {
-    fc.assert(
+  it("the feed's database filter and canSee agree for every user and post", async () => {
+    await fc.assert(
       fc.property(
         actorArb,
         postArb,
@@ -168,8 +168,8 @@ describe("visibility of posts", () => {
     );
   });
 
-  it("the check of who can be mentioned in a post agrees with canSee", () => {
-    fc.assert(
+  it("the check of who can be mentioned in a post agrees with canSee", async () => {
+    await fc.assert(
       fc.property(actorArb, postArb, moveInTimeArb, (user, doc, since) => {
         const homes = toHomes(user, since);
         const visiblePost = {

@@ -1,7 +1,7 @@
 /** Tests the community's directory of people, which is built from other services' events. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Role } from "#shared/actor";
 import {
   buildTombstone,
@@ -36,11 +36,11 @@ describe("building directory", () => {
     ),
   ];
 
-  it("reaches the same state for any order and repetition of events", () => {
+  it("reaches the same state for any order and repetition of events", async () => {
     const orders = fc.shuffledSubarray([...updates, ...updates], {
       minLength: updates.length * 2,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(orders, (order) => {
         const person = order.reduce(
           (current, change) => change(current),

@@ -1,7 +1,7 @@
 /** Tests how AckBatcher combines the acknowledgements of RabbitMQ messages. */
 import { expect, it } from "@jest/globals";
 import type { Message } from "amqplib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { AckBatcher } from "../../../mixins/base/amqp/acks.ts";
 
 /**
@@ -47,7 +47,7 @@ it("every message is settled exactly as its consumer decided, whatever the order
   });
   const decisions = fc.uniqueArray(decision, { selector: ({ tag }) => tag });
   await fc.assert(
-    fc.asyncProperty(decisions, async (decisionList) => {
+    fc.property(decisions, async (decisionList) => {
       const { acks, fates, at } = createFakeChannel(12);
       const expected = [...fates];
       for (const { tag, fate, waits } of decisionList) {

@@ -1,7 +1,7 @@
 /** Property tests for the consumer's batch scheduling, topic matching and retry delays. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { EventHandler, Handlers } from "#backbone";
 import { backOff } from "#backbone/basics";
 import { matches } from "#backbone/support";
@@ -86,7 +86,7 @@ describe("batch scheduling", () => {
     fc.assert(
       fc.property(
         fc.array(candidate, { maxLength: 60 }),
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
         (candidates, picks) => {
           const order = drain(candidates, picks, check);
           expect(new Set(order)).toEqual(new Set(candidates));
@@ -103,8 +103,8 @@ describe("batch scheduling", () => {
       { numRuns: 500 },
     );
 
-  it("schedules each message once, in order per aggregate, and never batches one that is unbatchable or suspected of failing", () => {
-    forEveryPlan(({ items: chunk, kind }) => {
+  it("schedules each message once, in order per aggregate, and never batches one that is unbatchable or suspected of failing", async () => {
+    await forEveryPlan(({ items: chunk, kind }) => {
       expect(chunk.length).toBeGreaterThan(0);
       expect(chunk.length).toBeLessThanOrEqual(
         kind === "shared" ? limits.maxBatchSize : 1,
@@ -117,8 +117,8 @@ describe("batch scheduling", () => {
     });
   });
 
-  it("never handles one aggregate in two concurrent transactions, and respects the batch and concurrency limits", () => {
-    forEveryPlan((plan, runningPlans) => {
+  it("never handles one aggregate in two concurrent transactions, and respects the batch and concurrency limits", async () => {
+    await forEveryPlan((plan, runningPlans) => {
       expect(
         runningPlans
           .flatMap(getAggregateIds)
@@ -136,18 +136,18 @@ describe("batch scheduling", () => {
     });
   });
 
-  it("a batch that uses a handleAll handler never runs concurrently with another multi-event batch", () => {
-    forEveryPlan((plan, runningPlans) => {
+  it("a batch that uses a handleAll handler never runs concurrently with another multi-event batch", async () => {
+    await forEveryPlan((plan, runningPlans) => {
       const shared = [...runningPlans, plan].filter(({ kind }) => kind === "shared");
       if (shared.some(usesHandleAll)) expect(shared).toHaveLength(1);
     });
   });
 
-  it("in an ordered service, a message never overtakes an earlier one of its aggregate, and other aggregates are not blocked", () => {
+  it("in an ordered service, a message never overtakes an earlier one of its aggregate, and other aggregates are not blocked", async () => {
     const mayWait = fc
       .tuple(candidate, fc.nat(5))
       .map(([item, n]) => (n === 0 ? { ...item, dueAt: 2 } : item));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(mayWait, { maxLength: 40 }), (candidates) => {
         const buffer = [...candidates];
         const next = () => takeNextBatch(buffer, [], limits, { isOrdered: true, now: 1 });
@@ -222,8 +222,8 @@ describe("batching", () => {
   };
   const kind = fc.constantFrom(...(Object.keys(kinds) as (keyof typeof kinds)[]));
 
-  it("groups adjacent events that have the same handleAll handler, keeping their order", () => {
-    fc.assert(
+  it("groups adjacent events that have the same handleAll handler, keeping their order", async () => {
+    await fc.assert(
       fc.property(fc.array(kind, { maxLength: 30 }), (names) => {
         const workItems = names.map((name) => ({
           name,
@@ -269,8 +269,8 @@ describe("topic patterns", () => {
     maxLength: 5,
   });
 
-  it("a pattern matches the same routing keys as the equivalent regular expression", () => {
-    fc.assert(
+  it("a pattern matches the same routing keys as the equivalent regular expression", async () => {
+    await fc.assert(
       fc.property(pattern, key, (words, parts) => {
         // Every word is matched with its trailing dot, so "#" becomes any number of "word." groups.
         const source = words.map((token) =>
@@ -334,8 +334,8 @@ describe("retry delays", () => {
     ]);
   });
 
-  it("the backoff during an outage grows from 250 ms to at most 10 s", () => {
-    fc.assert(
+  it("the backoff during an outage grows from 250 ms to at most 10 s", async () => {
+    await fc.assert(
       fc.property(fc.nat(), (tries) => {
         expect(backOff(tries)).toBeLessThanOrEqual(10_000);
         expect(backOff(tries + 1)).toBeGreaterThanOrEqual(backOff(tries));

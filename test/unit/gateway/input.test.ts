@@ -1,7 +1,7 @@
 /** Tests how the gateway builds routes and reads parameters, forms and JSON bodies. */
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import Type from "typebox";
 import { type AppError, InvalidInputError } from "#backbone/basics";
 import { type Access, action, defineContract, type RestDef } from "#shared/contract";
@@ -192,9 +192,9 @@ describe("request parameters", () => {
     expect(read("size=Gr%C3%B6%C3%9Fe.pdf").size).toBe("Größe.pdf");
   });
 
-  it("never passes on a key that the route doesn't declare, for any query and body", () => {
+  it("never passes on a key that the route doesn't declare, for any query and body", async () => {
     const allowedKeys = ["id", "flag", "size", "name"];
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.webQueryParameters(),
         fc.dictionary(fc.string(), fc.jsonValue()),
@@ -265,13 +265,13 @@ it.each([
 });
 
 describe("guard against dangerous JSON keys", () => {
-  it("accepts any JSON without dangerous keys", () => {
+  it("accepts any JSON without dangerous keys", async () => {
     const isHarmless = (key: string): boolean =>
       !/^\$|\.|\0/.test(key) && !["__proto__", "constructor", "prototype"].includes(key);
     const harmless = fc
       .jsonValue({ maxDepth: 10 })
       .filter((value) => listKeys(value).every(isHarmless));
-    fc.assert(
+    await fc.assert(
       fc.property(harmless, (value) => expect(() => assertSafeJson(value)).not.toThrow()),
     );
   });

@@ -1,6 +1,6 @@
 /** Tests refresh tokens, role grants, and iam's copy of the residencies. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   buildRoleGrant,
   decideRefresh,
@@ -72,7 +72,7 @@ describe("the iam service's local copy of residencies", () => {
     relation: "tenant",
   });
 
-  it("reaches the same state for any order and repetition of events", () => {
+  it("reaches the same state for any order and repetition of events", async () => {
     const events = ["a", "b", "c"].flatMap((id) =>
       [1, 2, 3].map((version) => residencyCopy(id, version)),
     );
@@ -83,7 +83,7 @@ describe("the iam service's local copy of residencies", () => {
       );
     const byId = (copies: ResidencyCopy[]) =>
       Object.fromEntries(copies.map((copy) => [copy.residencyId, copy.version]));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.shuffledSubarray([...events, ...events], { minLength: 18, maxLength: 18 }),
         (order) => expect(byId(apply(order))).toEqual({ a: 3, b: 3, c: 3 }),

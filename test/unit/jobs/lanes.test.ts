@@ -1,6 +1,6 @@
 /** Tests the weighted scheduling between the lanes (priority queues) of a job pool. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { LaneScheduler } from "../../../mixins/jobs/lanes.ts";
 
 /**
@@ -68,8 +68,8 @@ describe("scheduling of job lanes (weighted queues)", () => {
     expect(lanes.take()).toBeUndefined();
   });
 
-  it("every busy lane gets its exact share of turns, for any weights", () => {
-    fc.assert(
+  it("every busy lane gets its exact share of turns, for any weights", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 5 }),
         (weights) => {

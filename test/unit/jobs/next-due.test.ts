@@ -1,6 +1,5 @@
 /** Tests the cached time of the next due job, which spares MongoDB needless polls without missing a job. */
 import { expect, it } from "@jest/globals";
-import { deferred } from "../../../mixins/base/util/values/deferred.ts";
 import { MAX_CACHE_AGE_MS, NextDueCache } from "../../../mixins/jobs/next-due.ts";
 
 const at = (ms: number): Date => new Date(1_000_000 + ms);
@@ -41,7 +40,7 @@ it("finds a job created by another node once the cache has expired", async () =>
 });
 
 it("a job created by this node is known immediately, even if a database read in progress misses it", async () => {
-  const answers = [deferred<Date | undefined>()];
+  const answers = [Promise.withResolvers<Date | undefined>()];
   const { next, poll } = createNextDue(async () => answers.pop()?.promise ?? at(2_000));
   const [first] = answers;
   const polling = poll(0);

@@ -1,7 +1,7 @@
 /** Tests the marketplace's rules for providers, quotes and jobs. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   bookPaidJob,
   computeRefund,
@@ -130,8 +130,8 @@ describe("marketplace jobs", () => {
     expect([0, 300_000, 300_001].map(isTooLate)).toEqual([false, false, true]);
   });
 
-  it("the commission is a whole amount between zero and the price, even for a price of one cent", () => {
-    fc.assert(
+  it("the commission is a whole amount between zero and the price, even for a price of one cent", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 99_999_999 }),
         fc.integer({ min: 0, max: 5_000 }),

@@ -1,7 +1,7 @@
 /** Property tests for quotes and jobs under random actions of customers, providers, billing and time. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { computeSlots } from "../../../services/marketplace/jobs/claims.ts";
 import {
   bookPaidJob,
@@ -234,11 +234,11 @@ const isRefusal = (error: unknown): boolean =>
   (error as { status?: number }).status !== undefined;
 
 describe("marketplace invariants under random actions", () => {
-  it("every booked job is paid, every payment books one job or is rejected, and no hour is booked twice", () => {
+  it("every booked job is paid, every payment books one job or is rejected, and no hour is booked twice", async () => {
     // Counts the outcomes over all runs, to check at the end that each occurred often enough for the test to be
     // meaningful.
     const outcomeCounts = { booked: 0, refused: 0, released: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(moves, { minLength: 30, maxLength: 80 }), (steps) => {
         const market = new Market();
         for (const move of steps) {

@@ -1,6 +1,6 @@
 /** Tests the notification service's copies of people and building managers. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { newId } from "#backbone/basics";
 import {
   listManagerIds,
@@ -77,7 +77,7 @@ describe("copy of a person's data", () => {
       return applyNewerFields(current, userId, fields, version) ?? current;
     }, null);
 
-  it("reaches the same state for any order and repetition of events", () => {
+  it("reaches the same state for any order and repetition of events", async () => {
     const { fieldVersions: _, ...expected } = applyChanges([0, 1, 2, 3]) as PersonDoc;
     expect(expected).toMatchObject({
       email: "ann@example.com",
@@ -89,7 +89,7 @@ describe("copy of a person's data", () => {
       minLength: 8,
       maxLength: 8,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(order, (shuffledOrder) =>
         expect(applyChanges(shuffledOrder)).toMatchObject(expected),
       ),

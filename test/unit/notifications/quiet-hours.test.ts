@@ -1,6 +1,6 @@
 /** Tests when notifications are sent after quiet hours, and the time of the next digest. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DateTime } from "luxon";
 import {
   afterQuietHours,
@@ -63,7 +63,7 @@ describe("quiet hours", () => {
     );
   });
 
-  it("for any time and zone, the send time is outside quiet hours, not in the past, and within two days", () => {
+  it("for any time and zone, the send time is outside quiet hours, not in the past, and within two days", async () => {
     const clock = fc.tuple(
       fc.integer({ min: 0, max: 23 }),
       fc.integer({ min: 0, max: 59 }),
@@ -82,7 +82,7 @@ describe("quiet hours", () => {
       max: new Date("2031-01-01T00:00:00Z"),
       noInvalidDate: true,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(year, clock, clock, zones, (now, start, end, zone) => {
         const [from, to] = [formatClock(start), formatClock(end)];
         const sendAt = afterQuietHours(now, { from, to }, zone);

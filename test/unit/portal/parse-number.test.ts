@@ -1,6 +1,6 @@
 /** Tests how the portal parses numbers and amounts that users type. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseNumber } from "../../../portal/language/parse-number.ts";
 
 const parse = (typed, mark, places = 2) =>
@@ -56,9 +56,9 @@ describe.each([",", "."])("parseNumber for a user whose decimal mark is '%s'", (
     },
   );
 
-  it("parses any amount as formatted in several locales", () => {
+  it("parses any amount as formatted in several locales", async () => {
     const locales = fc.constantFrom("en", "en-IN", "de", "de-CH", "de-AT", "uk", "fr");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), locales, (cents, locale) => {
         const printed = (cents / 100).toLocaleString(locale, {
           style: "currency",

@@ -47,7 +47,7 @@ describe("fault suite helpers", () => {
 
   it("compares a resume token with a cluster time", () => {
     const token = { _data: "826B0743B000000004" };
-    const time = (high: number, low: number) => ({ high, low });
+    const time = (t: number, i: number) => ({ t, i });
     expect([
       hasReached(token, time(0x6b0743b0, 4)),
       hasReached(token, time(0x6b0743b0, 5)),

@@ -1,16 +1,16 @@
 /** Tests that the relay's checkpoint never passes an unconfirmed event. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { PublishPipeline } from "../../../mixins/relay/publish-pipeline.ts";
 import { Watermark, type WatermarkEntry } from "../../../mixins/relay/watermark.ts";
 
 describe("Watermark", () => {
-  it("the checkpoint is the resume token of the last event before the first unconfirmed one, for any order of confirms", () => {
-    fc.assert(
+  it("the checkpoint is the resume token of the last event before the first unconfirmed one, for any order of confirms", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.boolean(), { maxLength: 4_000 }),
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
         (steps, picks) => {
           const watermark = new Watermark<number>();
           const open: WatermarkEntry<number>[] = [];

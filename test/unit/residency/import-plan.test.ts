@@ -1,7 +1,7 @@
 /** Tests the changes that importing a manager's list of units and people would make. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { contactKey } from "../../../services/residency/contacts/contacts.ts";
 import type { ImportRow } from "../../../services/residency/spreadsheets/list-rows.ts";
 import { readList } from "../../../services/residency/spreadsheets/list-table.ts";
@@ -201,7 +201,7 @@ describe("importing a resident list", () => {
     expect(resolveUnit("Gasse 3")).toBe("is not a unit of this building");
   });
 
-  it("importing any list a second time adds and changes nothing", () => {
+  it("importing any list a second time adds and changes nothing", async () => {
     const text = fc.constantFrom(
       "",
       "A1",
@@ -224,7 +224,7 @@ describe("importing a resident list", () => {
     });
     const faultyLines = (faults: readonly { path: string }[]) =>
       new Set(faults.map(({ path }) => path.split(",")[0]));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(row, { maxLength: 12 }), (rows) => {
         const first = plan(rows);
         const secondPlan = plan(rows, house(first.units.added, first.people.added));

@@ -1,6 +1,6 @@
 /** Tests the state machine of residencies, and the codes that verify them. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { normalizeTypedCode } from "#shared/formats/typed-code";
 import {
   buildActiveResidencyKey,
@@ -98,8 +98,8 @@ describe("verification codes", () => {
     expect(checkResult(code({ uses: 2 }))).toBe("CODE_USED_UP");
   });
 
-  it("a code has ten unambiguous characters, and is accepted in any letter case and with lookalike characters", () => {
-    fc.assert(
+  it("a code has ten unambiguous characters, and is accepted in any letter case and with lookalike characters", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 10, maxLength: 16 }), (bytes) => {
         const generatedCode = encodeCode(bytes);
         expect(generatedCode).toMatch(/^[2-9A-HJKMNP-Z]{10}$/);

@@ -1,7 +1,7 @@
 /** Tests how the search index stores documents, and who can find them. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { firstIdAt } from "#backbone/basics";
 import type { Actor, RoleGrant } from "#shared/actor";
 import { buildSearchAccess } from "../../../services/search/access.ts";
@@ -39,7 +39,7 @@ describe("updating a search document", () => {
       null,
     );
 
-  it("reaches the same document for any order and repetition of changes", () => {
+  it("reaches the same document for any order and repetition of changes", async () => {
     const changes = [
       text(1, "one"),
       status(2, "hidden"),
@@ -55,7 +55,7 @@ describe("updating a search document", () => {
       textVersion: 5,
       statusVersion: 4,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.shuffledSubarray([...changes, ...changes], { minLength: 10 }),
         (shuffled) => {

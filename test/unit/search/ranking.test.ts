@@ -1,6 +1,6 @@
 /** Tests the ranking of search results and their snippets. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { newId } from "#backbone/basics";
 import { listLetterSwaps } from "#shared/text/typos";
 import { extractWords, parseQueryWords } from "#shared/text/words";
@@ -117,7 +117,7 @@ describe("ranking", () => {
     }
   });
 
-  it("the sort order is total and deterministic, so a cursor identifies a position", () => {
+  it("the sort order is total and deterministic, so a cursor identifies a position", async () => {
     const query = [expandToCloseMatches(queryWord("tap"), [], [])];
     const docs = Array.from({ length: 20 }, (_, n) =>
       doc(n % 3 === 0 ? "tap" : "", "tap", new Date(n % 4)),
@@ -125,7 +125,7 @@ describe("ranking", () => {
     const order = docs
       .map((candidate) => toSortPosition(rank(candidate, query)))
       .sort(comparePositions);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(docs, { minLength: 20 }), (shuffled) => {
         expect(
           shuffled
@@ -142,12 +142,12 @@ describe("ranking", () => {
 });
 
 describe("snippets", () => {
-  it("escapes HTML for any text and query, and marks the matches", () => {
+  it("escapes HTML for any text and query, and marks the matches", async () => {
     const hostileText = fc.string({
       unit: fc.constantFrom(..."<>&\"' leakmrscipt/=()*+[]\\é😀".split("")),
       maxLength: 300,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(hostileText, hostileText, (text, query) => {
         const withoutMarks = buildSnippet(text, extractWords(query))
           .replaceAll("<mark>", "")

@@ -1,6 +1,6 @@
 /** Tests counting business hours in a building's time zone, across nights, weekends and daylight saving changes. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   addBusinessTime,
   businessTimeBetween,
@@ -90,7 +90,7 @@ describe("business hours", () => {
     ).toBe(0);
   });
 
-  it("businessTimeBetween is the inverse of addBusinessTime from any start time", () => {
+  it("businessTimeBetween is the inverse of addBusinessTime from any start time", async () => {
     const moment = fc.date({
       min: utc("2026-01-01T00:00"),
       max: utc("2027-01-01T00:00"),
@@ -98,7 +98,7 @@ describe("business hours", () => {
     });
     const duration = fc.integer({ min: 0, max: 100 * HOUR });
     const calendars = fc.constantFrom(berlin, alwaysOpen, nights, irregular);
-    fc.assert(
+    await fc.assert(
       fc.property(
         moment,
         duration,

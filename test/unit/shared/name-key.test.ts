@@ -1,6 +1,6 @@
 /** Tests how names are normalised for comparing and searching. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { nameKey, unitKey } from "#shared/text/name-key";
 import { buildSpellingPatterns, parsePhoneDigits } from "#shared/text/spellings";
 
@@ -66,9 +66,9 @@ it.each(["", " ", "\u200b", "\u3164", "\u115f", "\u2800", "\u00ad", "\u034f"])(
   (text) => expect(nameKey(text)).toBe(""),
 );
 
-it("nameKey is idempotent, and gives the same key for all Unicode normal forms", () => {
+it("nameKey is idempotent, and gives the same key for all Unicode normal forms", async () => {
   const text = fc.string({ unit: "binary" });
-  fc.assert(
+  await fc.assert(
     fc.property(text, (name) => {
       const key = nameKey(name);
       expect(nameKey(key)).toBe(key);

@@ -1,6 +1,6 @@
 /** Tests extracting the text of PDFs, with limits on length, time and memory. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { cleanUpText, extractPdfText } from "#shared/documents/extract-pdf-text";
 import { joinParagraphs } from "#shared/documents/paragraphs";
 import { drawPdf } from "#shared/documents/pdf";
@@ -151,9 +151,9 @@ describe("PDF text extraction", () => {
     ]);
   });
 
-  it("the chunks contain the whole text and stay within the size limit", () => {
+  it("the chunks contain the whole text and stay within the size limit", async () => {
     const line = fc.string({ minLength: 1, maxLength: 400 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line, { maxLength: 200 }), (lines) => {
         const text = lines.join("\n").trim();
         const pieces = splitIntoChunks(text);

@@ -1,6 +1,6 @@
 /** Tests how search splits text into words in many scripts, and how it matches typos and compounds. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { computeEditDistance } from "#backbone/basics";
 import { fold } from "#shared/text/fold";
 import {
@@ -42,8 +42,8 @@ describe("case and accent folding", () => {
     expect(folded.filter((text) => fold(text) !== text)).toEqual([]);
   });
 
-  it("folding is idempotent for any text", () => {
-    fc.assert(
+  it("folding is idempotent for any text", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (text) =>
         expect(fold(fold(text))).toBe(fold(text)),
       ),
@@ -118,8 +118,8 @@ describe("splitting into words", () => {
     ]);
   });
 
-  it("each token's position points to its words in the text", () => {
-    fc.assert(
+  it("each token's position points to its words in the text", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (text) => {
         const tokens = tokenize(text);
         expect([...new Set(tokens.flatMap(({ words }) => words))]).toEqual(
@@ -150,9 +150,9 @@ describe("typos and compounds", () => {
     expect(computeEditDistance(b, a, 2)).toBe(typos);
   });
 
-  it("a word of five or more letters with one typo shares enough trigrams to be found", () => {
+  it("a word of five or more letters with one typo shares enough trigrams to be found", async () => {
     const letters = "abcdefghijklmnopqrstuvwxyz";
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.stringMatching(/^[a-z]{5,14}$/),
         fc.nat(),
@@ -199,9 +199,9 @@ describe("typos and compounds", () => {
     expect(isCompoundPart(word, compound)).toBe(expected),
   );
 
-  it("a compound shares enough trigrams with its last part to be found by that part", () => {
+  it("a compound shares enough trigrams with its last part to be found by that part", async () => {
     const word = fc.stringMatching(/^[a-z]{4,10}$/);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.stringMatching(/^[a-z]{3,10}$/), word, (prefix, part) => {
         const trigrams = new Set(toTrigrams(prefix + part));
         const shared = toTrigrams(part).filter((gram) => trigrams.has(gram)).length;

@@ -1,6 +1,6 @@
 /** Tests the ticket desk: round-robin assignment, stand-ins, SLA clocks, duplicates and totals. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { businessTimeBetween, type Calendar, DEFAULT_HOURS } from "#shared/business-time";
 import { summariseGroups } from "../../../services/tickets/desk/totals.ts";
 import { buildEscalationJobs } from "../../../services/tickets/hours/escalate.ts";
@@ -59,8 +59,8 @@ describe("ticket teams", () => {
     })),
   });
 
-  it("assigns tickets evenly among the members who are not absent", () => {
-    fc.assert(
+  it("assigns tickets evenly among the members who are not absent", async () => {
+    await fc.assert(
       fc.property(fc.subarray(["a", "b", "c"]), (absentIds) => {
         const availableIds = ["a", "b", "c"].filter(
           (userId) => !absentIds.includes(userId),
@@ -103,8 +103,8 @@ describe("ticket teams", () => {
 describe("SLA clocks after a change of business hours", () => {
   const withHoliday = { ...calendar, special: { "2026-03-03": [] } };
 
-  it("a ticket keeps its remaining business time", () => {
-    fc.assert(
+  it("a ticket keeps its remaining business time", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 4 * 3_600_000 }), (elapsedMs) => {
         const now = new Date(NOW.getTime() + elapsedMs);
         const before = ticket();

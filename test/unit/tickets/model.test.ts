@@ -1,7 +1,7 @@
 /** Tests the state machine of tickets, and who may change them. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Actor } from "#shared/actor";
 import {
   assign,
@@ -129,8 +129,8 @@ describe("tickets", () => {
     });
   });
 
-  it("for any sequence of transitions, only legal ones increase the version, and a final status never changes", () => {
-    fc.assert(
+  it("for any sequence of transitions, only legal ones increase the version, and a final status never changes", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.constantFrom(...all), fc.constantFrom(staff, reporter)), {
           maxLength: 30,

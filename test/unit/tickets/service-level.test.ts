@@ -1,7 +1,7 @@
 /** Tests the SLA clocks of a ticket: first response and solution. */
 
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   applyAutomaticChange,
   assign,
@@ -68,8 +68,8 @@ describe("SLA clocks", () => {
     expect(getDueTime(returned)).toBe("09T10:00");
   });
 
-  it("for any sequence of transitions, the resolution clock runs only while the ticket is open or in progress", () => {
-    fc.assert(
+  it("for any sequence of transitions, the resolution clock runs only while the ticket is open or in progress", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.constantFrom(...all), fc.integer({ min: 1, max: 200 })), {
           maxLength: 20,

@@ -1,6 +1,6 @@
 /** Tests that texts are shortened without splitting a character. */
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { characterStart, excerpt } from "#backbone/basics";
 
 const CHARACTERS = [
@@ -40,14 +40,14 @@ describe("excerpt", () => {
     expect(excerpt("🔥🔥🔥", 5, "")).toBe("🔥🔥");
   });
 
-  it("never exceeds the length or splits a character, for any text", () => {
+  it("never exceeds the length or splits a character, for any text", async () => {
     const text = fc
       .array(fc.constantFrom(...CHARACTERS), { maxLength: 60 })
       .map((characters) => characters.join(""));
     const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" });
     const splitCharacters = (text: string): string[] =>
       [...segmenter.segment(text)].map(({ segment }) => segment);
-    fc.assert(
+    await fc.assert(
       fc.property(text, fc.integer({ min: 1, max: 80 }), (text, length) => {
         const short = excerpt(text, length, "");
         expect(short.length).toBeLessThanOrEqual(length);

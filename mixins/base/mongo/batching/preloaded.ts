@@ -5,7 +5,6 @@
  */
 import type { ClientSession, Db, Document } from "mongodb";
 import { isPlainObject } from "../../util/values/checkpoint.ts";
-import { groupBy } from "../../util/values/records.ts";
 import { isPlainCollection } from "../catalog.ts";
 import { type DocumentIds, toIdKey } from "./batch.ts";
 
@@ -34,7 +33,7 @@ export class PreloadCache {
     session: ClientSession,
     preloads: readonly Preload[],
   ): Promise<void> {
-    const entriesByCollection = groupBy(
+    const entriesByCollection = Map.groupBy(
       preloads.flatMap(Object.entries),
       ([name]) => name,
     );

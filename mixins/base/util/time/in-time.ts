@@ -1,5 +1,3 @@
-import { deferred } from "../values/deferred.ts";
-
 /**
  * Waits for `work`, but for at most `ms` milliseconds. After a time-out, the work itself continues, and its result is
  * ignored.
@@ -10,7 +8,7 @@ export async function withTimeout<T>(
   work: Promise<T>,
   createError: () => Error,
 ): Promise<T> {
-  const { promise, reject } = deferred<never>();
+  const { promise, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(() => reject(createError()), ms);
   try {
     return await Promise.race([work, promise]);

@@ -8,15 +8,3 @@ export const buildRecord = <N extends string, V>(
   names: readonly N[],
   createValue: (name: N) => V,
 ) => Object.fromEntries(names.map((name) => [name, createValue(name)])) as Record<N, V>;
-
-/** Groups items by a key. It replaces `Map.groupBy`, which Node 20 lacks. */
-export function groupBy<T, K>(items: Iterable<T>, toKey: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = toKey(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
-}

@@ -9,7 +9,6 @@ import {
 } from "../../../base/contracts/schema/paging.ts";
 import { findPage } from "../../../base/mongo/find-page.ts";
 import { libraryCollection } from "../../../base/mongo/library-collection.ts";
-import { groupBy } from "../../../base/util/values/records.ts";
 import { parseConsumer } from "../../../dead-letters/dead-letter.ts";
 import { gatherFrom } from "../gather.ts";
 import { defineCommand } from "./command.ts";
@@ -73,7 +72,7 @@ export const listBulkLetters = defineCommand(
         { $limit: limit + 1 },
       ])
       .toArray();
-    const rowsByService = groupBy(
+    const rowsByService = Map.groupBy(
       rows.slice(0, limit),
       (row) => parseConsumer(row.id) ?? "",
     );

@@ -5,7 +5,6 @@
 
 import { libraryCollection } from "../../../base/mongo/library-collection.ts";
 import { newId } from "../../../base/util/values/ids.ts";
-import { groupBy } from "../../../base/util/values/records.ts";
 import { parseConsumer } from "../../../dead-letters/dead-letter.ts";
 import { DeadLetterNotFoundError } from "../../../dead-letters/errors.ts";
 import type { ClusterLetters } from "../dead-letters.ts";
@@ -147,7 +146,7 @@ export function groupIdsIntoShares(
 ): ServiceProgress[] {
   const unknownId = ids.find((id) => !serviceNames.includes(parseConsumer(id) ?? ""));
   if (unknownId) throw new DeadLetterNotFoundError(unknownId);
-  const idsByService = groupBy(ids, (id) => parseConsumer(id) as string);
+  const idsByService = Map.groupBy(ids, (id) => parseConsumer(id) as string);
   return [...idsByService].map(([service, serviceIds]) =>
     createServiceProgress(service, serviceIds.length, serviceIds),
   );

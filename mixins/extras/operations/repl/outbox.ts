@@ -51,7 +51,7 @@ async function republish(ask: Ask, args: Arguments): Promise<Output> {
   const sentByService = new Map(
     firstResult.items.map((item) => [item.service, item.republished]),
   );
-  for (let latestResult = firstResult; latestResult.remaining > 0; ) {
+  for (let latestResult = firstResult; latestResult.remaining > 0;) {
     latestResult = await ask("republish", { ...params, to: firstResult.to });
     for (const item of latestResult.items)
       sentByService.set(

@@ -116,7 +116,7 @@ function isPast({ clusterTime }: ChangeStreamInsertDocument, time: Timestamp): b
  */
 export function hasReached(
   token: ResumeToken,
-  time: { high: number; low: number },
+  time: Pick<Timestamp, "t" | "i">,
 ): boolean {
   const hex = /^82([0-9A-F]{8})([0-9A-F]{8})/i.exec(
     (token as { _data?: string } | undefined)?._data ?? "",
@@ -126,8 +126,5 @@ export function hasReached(
     Number.parseInt(hex[1] ?? "", 16),
     Number.parseInt(hex[2] ?? "", 16),
   ];
-  return (
-    seconds > time.high >>> 0 ||
-    (seconds === time.high >>> 0 && increment >= time.low >>> 0)
-  );
+  return seconds > time.t || (seconds === time.t && increment >= time.i);
 }
