@@ -4,9 +4,10 @@
  * that exceed the deadline are cut off.
  */
 import type { Server, ServerResponse } from "node:http";
+import { Server as TcpServer } from "node:net";
 import { setTimeout as delay, setImmediate } from "node:timers/promises";
 
-/** How long the shutdown waits for a request on a connection that is open but has sent nothing yet. */
+/** How long the shutdown waits for a request on a connection that is open but idle. */
 const REQUEST_GRACE_MS = 500;
 const POLL_INTERVAL_MS = 20;
 
@@ -71,11 +72,12 @@ export async function drain(
     () => {},
   );
   await Promise.race([acceptPendingConnections(server, deadline.signal), deadlinePassed]);
-  server.close();
+  // This closes only the port. The HTTP server's own `close` also ends the connections whose request is on its way.
+  TcpServer.prototype.close.call(server);
   await Promise.race([finishAllRequests(server, inFlight), deadlinePassed]);
   deadline.abort();
   const interruptedCount = inFlight.size;
-  server.closeAllConnections();
+  server.close().closeAllConnections();
   return interruptedCount;
 }
 
