@@ -7,6 +7,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "The library has one behaviour": [
     `type BackboneOptions: Type '"1.7"' is not assignable to type '"1.8"'.`,
   ],
+  "Node.js 26 is required": ["peer node: >=20.19 is no longer among its versions"],
   "Leftovers are gone": [
     "route POST /api/v1/ops/pauses: gives /200/application/json/unableNodes: it was removed",
     "action ops.pause: gives /unableNodes: it was removed",

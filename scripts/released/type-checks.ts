@@ -135,7 +135,7 @@ function rewrite(text: string, exported: readonly Export[]): string {
       if (!matchingExport) return sliceSource(statement);
       // The compiler can't compare two mapped types whose parameters are unknown, so these get their constraints.
       const args = generics?.params.map(({ name, constraint }) =>
-        isMapped && constraint ? sliceSource(constraint) : name,
+        isMapped && constraint ? sliceSource(constraint) : name.name,
       );
       checks.add(
         toCheck(matchingExport, kind, sliceSource(generics), args ? `<${args}>` : ""),

@@ -3,9 +3,9 @@
  * the ids that earlier responses contained.
  */
 import * as fc from "fast-check";
+import { checkProperty } from "#harness/check-property";
 import { Rest } from "#harness/product";
 import { StartError } from "../../../cli/terminal/say.ts";
-import { checkProperty } from "../check-property.ts";
 import { Callers, type ResetLoginLimits } from "./callers.ts";
 import { findProblem } from "./check-response.ts";
 import { formatAsCurl, type RawResponse, send } from "./http.ts";

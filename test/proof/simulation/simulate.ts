@@ -1,6 +1,6 @@
 /** Runs the simulation many times with fast-check, which reduces a failing run to the shortest one that still fails. */
 import * as fc from "fast-check";
-import { checkProperty } from "../check-property.ts";
+import { checkProperty } from "#harness/check-property";
 import { type Parts, realParts } from "./parts.ts";
 import { World } from "./world.ts";
 
