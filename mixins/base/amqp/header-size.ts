@@ -17,15 +17,25 @@ const MAX_PROPERTIES_BYTES = 2_400;
  */
 const VALUE_OVERHEAD_BYTES = 9;
 
-/** Returns an upper bound for the size of a value in AMQP's encoding. */
-function countBytes(value: unknown): number {
-  if (typeof value === "string" || Buffer.isBuffer(value))
-    return VALUE_OVERHEAD_BYTES + Buffer.byteLength(value);
-  let bytes = VALUE_OVERHEAD_BYTES;
-  if (typeof value === "object" && value !== null)
-    for (const [name, member] of Object.entries(value))
-      bytes += Buffer.byteLength(name) + countBytes(member);
-  return bytes;
+/**
+ * Returns whether the headers may need more than `maxBytes` in AMQP's encoding. It uses no recursion, because another
+ * application's headers can be nested deeper than the call stack allows.
+ */
+function isTooLarge(headers: unknown, maxBytes: number): boolean {
+  const values = [headers];
+  let bytes = 0;
+  while (values.length > 0 && bytes <= maxBytes) {
+    const value = values.pop();
+    bytes += VALUE_OVERHEAD_BYTES;
+    if (typeof value === "string" || Buffer.isBuffer(value))
+      bytes += Buffer.byteLength(value);
+    else if (typeof value === "object" && value !== null)
+      for (const [name, member] of Object.entries(value)) {
+        bytes += Buffer.byteLength(name);
+        values.push(member);
+      }
+  }
+  return bytes > maxBytes;
 }
 
 /**
@@ -35,9 +45,6 @@ function countBytes(value: unknown): number {
 export function checkHeaderSize({ connection }: Channel, headers: unknown): void {
   const frameBytes = Number(getField(connection, "frameMax")) || Number.POSITIVE_INFINITY;
   const maxBytes = Math.min(MAX_ENCODED_BYTES, frameBytes - MAX_PROPERTIES_BYTES);
-  const bytes = countBytes(headers);
-  if (bytes > maxBytes)
-    throw new RangeError(
-      `Its headers have about ${bytes} bytes; RabbitMQ takes ${maxBytes}.`,
-    );
+  if (isTooLarge(headers, maxBytes))
+    throw new RangeError(`Its headers are too large; RabbitMQ takes ${maxBytes} bytes.`);
 }
