@@ -3,7 +3,7 @@ import type { REPLEval, REPLServer } from "node:repl";
 import type { ServiceBroker } from "moleculer";
 import repl from "moleculer-repl";
 import { getField } from "#backbone/basics";
-import { complete } from "#backbone/repl";
+import { bindReplEvaluator, complete } from "#backbone/repl";
 import { createImpersonation } from "./as.ts";
 import { findEventHint, redirectMetrics, withParameterNames } from "./built-in.ts";
 import { createAsk } from "./command.ts";
@@ -17,6 +17,7 @@ export function openRepl(
   delimiter: string,
   metricsUrl?: string,
 ): void {
+  bindReplEvaluator();
   stopOnce(broker);
   hideUsageErrorStacks(broker);
   const { command: as, call } = createImpersonation(broker);

@@ -1,5 +1,6 @@
 /** Exports `replCommands()` for a Moleculer REPL, and the helpers with which an application defines its own commands. */
 
+export { bindReplEvaluator } from "../../extras/operations/repl/bind-evaluator.ts";
 export { bulkCommands } from "../../extras/operations/repl/bulk.ts";
 export {
   type Arguments,

@@ -1,4 +1,5 @@
 import { askCluster } from "../ask.ts";
+import { bindReplEvaluator } from "./bind-evaluator.ts";
 import { bulkCommands } from "./bulk.ts";
 import { createReplCommand, operatorId, type ReplCommand } from "./command.ts";
 import { createDlqCommand } from "./dlq.ts";
@@ -25,8 +26,9 @@ export interface ReplOptions {
  * doesn't need the `backbone()` middleware.
  * @example new ServiceBroker({ replOptions: { customCommands: replCommands() } })
  */
-export const replCommands = ({ meta, print }: ReplOptions = {}): ReplCommand[] =>
-  [
+export function replCommands({ meta, print }: ReplOptions = {}): ReplCommand[] {
+  bindReplEvaluator();
+  return [
     monitor,
     outbox,
     relay,
@@ -43,3 +45,4 @@ export const replCommands = ({ meta, print }: ReplOptions = {}): ReplCommand[] =
       print,
     ),
   );
+}
