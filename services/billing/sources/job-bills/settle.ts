@@ -215,8 +215,12 @@ async function findMatchingDebit(
     .toArray();
   if (debits.length === 0) return undefined;
   const payee = await payoutAccounts(tx).findOne({ _id: bill.providerUserId ?? "" });
+  const debitTransfers = await transfers(tx)
+    .find({ _id: { $in: debits.map(({ subject }) => subject.id) } })
+    .toArray();
+  const transfersById = new Map(debitTransfers.map((row) => [row._id, row]));
   for (const debit of debits) {
-    const transfer = await transfers(tx).findOne({ _id: debit.subject.id });
+    const transfer = transfersById.get(debit.subject.id);
     if (transfer?.status !== "outgoing") continue;
     const references = listBillReferences(transfer.text);
     // If the transfer's text contains any job's reference, only that reference decides. The IBAN is compared only for a
