@@ -138,7 +138,7 @@ it("an outbox row with an oversized header is marked as failed, and later rows a
   );
   expect(failed).toMatchObject({
     id: "long",
-    failure: expect.stringContaining("Its headers have"),
+    failure: expect.stringContaining("Its headers are too large"),
   });
 });
 
