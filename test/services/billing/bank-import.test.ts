@@ -359,6 +359,17 @@ describe("payments that a manager recorded manually", () => {
     expect(await loadOpenAmounts(invoice)).toEqual([0]);
   });
 
+  it("a debit to a payer waits for a decision if her recorded repayment has another amount", async () => {
+    const { charge, upload } = await openHouse();
+    const invoice = await charge(1_000);
+    await upload(entry(15, { iban: ANN, text: invoice.reference }));
+    await call("billing.createRepayment", { id: invoice.accountId, ...receipt });
+    const more = `<RltdPties><CdtrAcct><Id><IBAN>${ANN}</IBAN></Id></CdtrAcct></RltdPties>`;
+    expect(await upload(entry(-4, { day, payments: [payment({ more })] }))).toMatchObject(
+      [{ status: "open", held: "recorded" }],
+    );
+  });
+
   it("a bank debit confirms a manually recorded repayment or payout instead of booking the money twice", async () => {
     const { id: buildingId, charge, upload, balances } = await openHouse();
     const invoice = await charge(1_000);

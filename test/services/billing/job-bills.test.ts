@@ -1,6 +1,7 @@
 /** Tests the bills of jobs on account: disputes, what a provider must pay back, and marking a bill as paid. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { addDays } from "../../../services/billing/documents/basics/days.ts";
 import { scheduleDisputeCheck } from "../../../services/billing/migrations/hold-disputed-bills.ts";
 import { noteOverpaidBills } from "../../../services/billing/migrations/note-overpaid-bills.ts";
 import { jobBills } from "../../../services/billing/sources/job-bills/repository.ts";
@@ -293,6 +294,67 @@ describe("marking a bill as paid", () => {
       expect(await house.balances()).toEqual({ outgoing: 60_000, bank: -60_000 });
     },
   );
+
+  describe("without a statement, when a debit has another amount", () => {
+    const IBAN = "DE02120300000000202051";
+    async function recordPayments(count) {
+      const house = await openHouse();
+      const account = { holder: "Smith", iban: IBAN };
+      await billing.as(house.firm)("billing.putPayoutAccount", account);
+      const bills = [];
+      while (bills.length < count) bills.push(await house.completeJob());
+      for (const bill of bills) await bill.settle({ paidOn: billing.day() });
+      async function importDebit(amount, iban, text, day = billing.day()) {
+        await house.upload(
+          `Date,Amount,IBAN,Reference\n${day},${amount},${iban},${text}`,
+        );
+        const filter = { id: house.id, direction: "out" };
+        return (await house.asManager("billing.listTransfers", filter)).items[0];
+      }
+      return { ...house, bills, importDebit };
+    }
+
+    it.each([
+      ["the bill's reference", "", undefined],
+      ["the firm's IBAN", IBAN, "Invoice 17 less 2 %"],
+    ])("asks about a debit with %s, and counts the cost once", async (_, iban, text) => {
+      const { bills, importDebit, asManager, balances } = await recordPayments(1);
+      const [bill] = bills;
+      const debit = await importDebit("-294.00", iban, text ?? bill.reference);
+      expect(debit).toMatchObject({ status: "open", held: "recorded" });
+      await bill.reopen();
+      await asManager("billing.ignoreTransfer", { id: debit.id });
+      await bill.settle({ transferIds: [debit.id], isPaidInFull: true });
+      expect(await balances()).toEqual({ outgoing: 29_400, bank: -29_400 });
+    });
+
+    it("lets one debit confirm two bills", async () => {
+      const { bills, importDebit, asManager, balances } = await recordPayments(2);
+      const debit = await importDebit("-600.00", IBAN, "Invoices 17 and 18");
+      expect(debit).toMatchObject({ status: "open", held: "recorded" });
+      const recordedIds = bills.map(({ id }) => id);
+      await asManager("billing.confirmTransfer", { id: debit.id, recordedIds });
+      expect(await balances()).toEqual({ outgoing: 60_000, bank: -60_000 });
+    });
+
+    it.each([
+      ["goes to somebody else", "DE89370400440532013000", 0],
+      ["goes to the firm four days earlier", IBAN, -4],
+    ])("books it as an expense if it %s", async (_, iban, days) => {
+      const { importDebit } = await recordPayments(1);
+      const day = addDays(billing.day(), days);
+      expect(await importDebit("-294.00", iban, "Salt", day)).toMatchObject({
+        status: "outgoing",
+      });
+    });
+
+    it("settles the firm's other bill if it has that bill's reference", async () => {
+      const { importDebit, completeJob } = await recordPayments(1);
+      const other = await completeJob(12_000);
+      await importDebit("-120.00", IBAN, other.reference);
+      expect(await other.get()).toMatchObject({ status: "paid" });
+    });
+  });
 
   it("counts the cost once in a building without statements, also if a statement follows", async () => {
     const house = await openHouse();

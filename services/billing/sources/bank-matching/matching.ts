@@ -81,6 +81,11 @@ export function splitTransfer(
  */
 export type DuplicateCheck = { samePayment: RecordedPayment } | "unsure" | undefined;
 
+const isWithinSamePaymentDays = (
+  transfer: TransferDoc,
+  { day }: RecordedPayment,
+): boolean => Math.abs(countDaysBetween(day, transfer.day)) <= SAME_PAYMENT_DAYS;
+
 /** Checks whether a credit is the same money as a receipt that a manager has recorded for one of the credit's payers. */
 export function findRecordedCredit(
   transfer: TransferDoc,
@@ -92,8 +97,8 @@ export function findRecordedCredit(
   const nearbyPayments = filterNearbyPayments(transfer, recordedPayments).filter(
     (payment) => parts.some(({ accountId }) => accountId === payment.accountId),
   );
-  const closestPayments = nearbyPayments.filter(
-    ({ day }) => Math.abs(countDaysBetween(day, transfer.day)) <= SAME_PAYMENT_DAYS,
+  const closestPayments = nearbyPayments.filter((payment) =>
+    isWithinSamePaymentDays(transfer, payment),
   );
   const samePayment = closestPayments.find(
     (payment) => payment.amount === amount && payment.isTransfer,
@@ -123,13 +128,13 @@ export function findRecordedDebit(
   unpaidBills: readonly { reference: string }[] = [],
 ): DuplicateCheck {
   const { amount, iban } = transfer;
-  const equalPayments = filterNearbyPayments(transfer, recordedPayments).filter(
-    (payment) => payment.amount === amount,
-  );
+  const nearbyPayments = filterNearbyPayments(transfer, recordedPayments);
+  const equalPayments = nearbyPayments.filter((payment) => payment.amount === amount);
   const references = listBillReferences(transfer.text);
   const isNamed = ({ reference = "" }): boolean => references.includes(reference);
   const bill = equalPayments.find(isNamed);
   if (bill) return { samePayment: bill };
+  if (nearbyPayments.some(isNamed)) return "unsure";
   if (unpaidBills.some(isNamed)) return undefined;
   const samePayment = equalPayments.find(({ kind, ibans }) =>
     iban === null ? kind === "payout" && ibans.length === 0 : ibans.includes(iban),
@@ -137,7 +142,16 @@ export function findRecordedDebit(
   if (samePayment) return { samePayment };
   // The amount matches but the IBAN doesn't. That rules out a payout to a service provider, because the payout's IBAN
   // is known exactly. For other payments the result is "unsure", because a payer may have a second bank account.
-  return equalPayments.some(({ kind }) => iban === null || kind !== "payout")
+  if (equalPayments.some(({ kind }) => iban === null || kind !== "payout"))
+    return "unsure";
+  // The IBAN matches but the amount doesn't. A payment that was recorded by hand may have been made with a discount, in
+  // parts, or together with another one.
+  return nearbyPayments.some(
+    (payment) =>
+      payment.kind !== "payout" &&
+      payment.ibans.includes(iban ?? "") &&
+      isWithinSamePaymentDays(transfer, payment),
+  )
     ? "unsure"
     : undefined;
 }
