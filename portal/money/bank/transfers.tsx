@@ -186,6 +186,9 @@ function OpenTransfers({ transfers }: { transfers: readonly BankTransfer[] }): V
             {current.held && (
               <p class="alert alert-info mt-3 mb-0">{holdReasons[current.held]}</p>
             )}
+            {current.held === "recorded" && current.amount < 0 && (
+              <p class="form-text mb-0">{t.recordedBill}</p>
+            )}
             <ClosedPeriodNotice date={current.day} />
             <DecisionForm key={current.id} transfer={current} />
           </Card>

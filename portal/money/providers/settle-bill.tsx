@@ -88,6 +88,7 @@ function Debits({ bill: { id, currency } }: { bill: JobBill }): VNode {
           ))
         }
       </PagedList>
+      <p class="form-text">{t.waitingDebits}</p>
       <CheckField name="paidInFull" label={t.paidInFull} />
     </fieldset>
   );
