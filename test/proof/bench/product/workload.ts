@@ -89,7 +89,9 @@ export class Workload {
    */
   async reportSteadily(perSecond: number, seconds: number): Promise<number> {
     const startedAt = Date.now();
-    await runAtSteadyRate(perSecond, seconds, () => this.#reportTicket());
+    // On a machine that can't keep up, further tickets wait for a free client, because the gateway would reject them.
+    const limit = pLimit(CLIENT_COUNT);
+    await runAtSteadyRate(perSecond, seconds, () => limit(() => this.#reportTicket()));
     const tookMs = Date.now() - startedAt;
     await this.#waitForLastEffect();
     return tookMs;
