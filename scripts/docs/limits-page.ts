@@ -239,7 +239,7 @@ A thread starts when the first task arrives, and ends after a minute without a t
 
 **Imports.** An import is stored in one transaction, and MongoDB aborts a transaction after 60 seconds. The response is then 503, and nothing is stored.
 
-For example, a bank statement of 20 MiB with 75,000 payments takes 11 seconds if MongoDB has 2 GB of cache (one run of \`npm run bench -- statement\`, on two cores of an AMD EPYC).
+For example, a bank statement of 20 MiB with 75,000 payments takes 21 seconds if MongoDB has 2 GB of cache (one run of \`npm run bench -- statement\`, on two cores of an AMD EPYC).
 With 1 GB of cache, the same import can fail and delay other writes. On such a server, split the statement into shorter periods.
 
 **Pictures** are converted by the library libvips in its own threads, two at a time. Pictures above ${LARGE_PICTURE_PIXELS / 1e6} megapixels wait in a separate line and are converted one at a time,
