@@ -35,23 +35,25 @@ const MAX_RECONNECT_DELAY_MS = 30_000;
 /**
  * Opens the stream of changes, and resolves when it is open. The returned iterable yields every later change, even if
  * the connection is interrupted in between.
- * @throws Error if the server rejects the request
+ * @throws Error if the server rejects the request, or if the connection is lost before the stream is open
  */
 export async function changes(options: Changes): Promise<AsyncGenerator<Change>> {
   const state: StreamState = { lastEventId: options.lastEventId, retryMs: 1_000 };
-  return readWithReconnects(
-    requireBody(await requestStream(options, state)),
-    options,
-    state,
-  );
+  const messages = readMessages(requireBody(await requestStream(options, state)), state);
+  // The first message has the position from which a later connection continues. It is read now, because a body that
+  // waits for the caller can be lost: Node.js cancels it when it collects the response.
+  const ready = await messages.next();
+  if (ready.done) throw new Error("The stream has ended before it was open.");
+  advancePosition(ready.value, options, state);
+  return readWithReconnects(messages, options, state);
 }
 
 async function* readWithReconnects(
-  firstBody: ReadableStream<Uint8Array>,
+  firstMessages: AsyncIterable<EventSourceMessage>,
   options: Changes,
   state: StreamState,
 ): AsyncGenerator<Change> {
-  yield* readChanges(firstBody, options, state);
+  yield* readChanges(firstMessages, options, state);
   for (let failures = 0; !options.signal?.aborted; failures++) {
     await sleep(
       Math.min(state.retryMs * 2 ** failures, MAX_RECONNECT_DELAY_MS),
@@ -62,7 +64,7 @@ async function* readWithReconnects(
     // ends the stream with an exception.
     if (!response || response.status >= 500 || response.status === 429) continue;
     failures = 0;
-    yield* readChanges(requireBody(response), options, state);
+    yield* readChanges(readMessages(requireBody(response), state), options, state);
   }
 }
 
@@ -86,10 +88,37 @@ async function requestStream(
 }
 
 async function* readChanges(
-  body: ReadableStream<Uint8Array>,
-  { onPosition }: Changes,
+  messages: AsyncIterable<EventSourceMessage>,
+  options: Changes,
   state: StreamState,
 ): AsyncGenerator<Change> {
+  try {
+    for await (const message of messages) {
+      const change = parseChange(message);
+      if (change) yield change;
+      // The position advances only after the caller has processed the change, so that the server sends an unprocessed
+      // change again.
+      advancePosition(message, options, state);
+    }
+  } catch {
+    // The error of a lost connection is ignored, because the calling function reconnects when this generator ends.
+  }
+}
+
+function advancePosition(
+  { id }: EventSourceMessage,
+  { onPosition }: Changes,
+  state: StreamState,
+): void {
+  if (id === undefined) return;
+  state.lastEventId = id;
+  onPosition?.(id);
+}
+
+async function* readMessages(
+  body: ReadableStream<Uint8Array>,
+  state: StreamState,
+): AsyncGenerator<EventSourceMessage> {
   const messages: EventSourceMessage[] = [];
   const parser = createParser({
     onEvent: (message) => messages.push(message),
@@ -105,18 +134,8 @@ async function* readChanges(
       const { done, value } = await reader.read();
       if (done) return;
       parser.feed(value);
-      for (const message of messages.splice(0)) {
-        const change = parseChange(message);
-        if (change) yield change;
-        // The position advances only after the caller has processed the change, so that the server sends an unprocessed
-        // change again.
-        if (message.id === undefined) continue;
-        state.lastEventId = message.id;
-        onPosition?.(message.id);
-      }
+      yield* messages.splice(0);
     }
-  } catch {
-    // The error of a lost connection is ignored, because the calling function reconnects when this generator ends.
   } finally {
     await reader.cancel().catch(() => {});
   }
