@@ -261,6 +261,7 @@ describe("npm run new:domain", () => {
 });
 
 describe("the recipes in docs/contributors/recipes.md", () => {
+  // This test has a longer time limit, because it runs many test files.
   it("the recipes' own tests, the architecture tests and the tests of all domains pass", async () => {
     const ownTests = globSync("test/services/*/{inspections,parcels}.test.ts", {
       cwd: copy,
@@ -289,7 +290,7 @@ describe("the recipes in docs/contributors/recipes.md", () => {
       { cwd: copy, env, maxBuffer: 2 ** 26 },
     );
     expect(stderr).toMatch(`Test Suites: ${files.length} passed`);
-  });
+  }, 1_800_000);
 
   it("the plain service consumes a ticket's event, and the operators' tools reach it", async () => {
     const { unitId, manager } = await rest.newBuilding(admin, "Box");
