@@ -19,6 +19,7 @@ import {
 } from "#backbone/support";
 import type { Env } from "#shared/settings/env";
 import { parseLogin } from "./amqp-login.ts";
+import { omitServerName } from "./omit-server-name.ts";
 import { findMajorityHost, watchQueues } from "./partitions.ts";
 
 interface Topic {
@@ -177,7 +178,7 @@ export class AtMostOnceTransporter extends AmqpTransporter {
       const nextUrl = urls[(this.connectAttempt ?? 0) % urls.length] as string;
       Object.assign(socketOptions, parseLogin(nextUrl));
       try {
-        return await super.connect(onError);
+        return await omitServerName(() => super.connect(onError));
       } catch (error) {
         const tlsProblem =
           this.connectionCount === 0
