@@ -108,9 +108,16 @@ it("RabbitMQ waits for room, its damaged data are set aside, and a queued event 
   );
   const { username, password, origin } = new URL(start.run().managementUrl);
   const headers = { authorization: `Basic ${btoa(`${username}:${password}`)}` };
-  const readQueue = async () =>
-    (await fetch(`${origin}/api/queues/events/analytics.q`, { headers })).json();
-  await until("the pause", async () => (await readQueue()).consumers === 0);
+  let queue: object | undefined;
+  const readQueue = async () => {
+    const response = await fetch(`${origin}/api/queues/events/analytics.q`, { headers });
+    queue = await response.json();
+    return queue;
+  };
+  await until(
+    () => `the pause in ${JSON.stringify(queue)}\n${start.output()}`,
+    async () => (await readQueue()).consumers === 0,
+  );
   const { messages } = await readQueue();
   const expectEvent = await addBuilding(admin);
   await until("the queued event", async () => (await readQueue()).messages > messages);
@@ -189,9 +196,10 @@ it("a queue whose segment is damaged is recovered too, although RabbitMQ boots",
   await start.said("RabbitMQ: waiting for 300 MB");
   damage("quorum/*/*");
   free();
-  await start.said("so they were moved to", DEADLINE_MS);
+  // RabbitMQ must boot twice, and each time be idle for a whole minute. A busy moment starts that minute again.
+  await start.said("so they were moved to", 3 * DEADLINE_MS);
   await (await addBuilding(await logIn(start)))();
-});
+}, 1_200_000);
 
 it("a later start sets damaged data aside only if the disk has been full", async () => {
   const { start, launch, find, fill, free, damage } = await startOnSmallDisk();
