@@ -6,10 +6,7 @@ import { connect } from "node:tls";
 import { DAY_MS } from "#backbone/basics";
 import { getServerUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
-import {
-  PROXY_PROBE_PATH,
-  PROXY_PROBE_PAUSE_MS,
-} from "../../services/gateway/pages/proxy-probe.ts";
+import { PROXY_PROBE_PATH } from "../../services/gateway/pages/proxy-probe.ts";
 import { LARGEST_UPLOAD, PROXY_LIMIT_MIB } from "../installation/largest-upload.ts";
 import { Advice, type Report } from "../terminal/report.ts";
 import { StartError } from "../terminal/say.ts";
@@ -83,52 +80,36 @@ async function checkTls({ hostname, port, origin }: URL): Promise<string> {
   }
 }
 
-interface Probe {
-  text: string;
-  /** Whether the two events arrived together, although the gateway paused between them. */
-  isBuffered: boolean;
-}
-
-/** Reads the gateway's test stream through the proxy. */
-export async function readProbe(url: string, { HOST, PORT }: Env): Promise<Probe> {
+/** Requests the gateway's test stream through the proxy, and returns the first chunk that arrives. */
+async function readProbe(url: string, { HOST, PORT }: Env): Promise<string> {
   const response = await fetch(`${url}${PROXY_PROBE_PATH}`, {
     headers: { "x-forwarded-for": FAKE_CLIENT_ADDRESS },
     redirect: "manual",
     signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS),
   });
-  let text = "";
-  let firstChunkAt: number | undefined;
   if (response.headers.get("content-type")?.startsWith("text/event-stream"))
-    for await (const chunk of response.body ?? []) {
-      firstChunkAt ??= performance.now();
-      text += Buffer.from(chunk).toString();
-    }
-  if (firstChunkAt !== undefined)
-    return {
-      text,
-      isBuffered: performance.now() - firstChunkAt < PROXY_PROBE_PAUSE_MS / 2,
-    };
+    for await (const chunk of response.body ?? []) return Buffer.from(chunk).toString();
   throw new StartError(
     `${url} does not lead to the gateway (HTTP ${response.status})`,
     `the service must run, and the proxy must pass all paths to ${HOST}:${PORT}`,
   );
 }
 
-function checkStream({ isBuffered }: Probe): string {
-  if (!isBuffered) return "changes are passed on at once";
+function checkStream(firstChunk: string): string {
+  if (!firstChunk.includes("event: end")) return "changes are passed on at once";
   throw new StartError(
     "The proxy holds streams back, so the portal shows no live changes",
     "turn its buffering and compression off for text/event-stream",
   );
 }
 
-function checkAddress({ text }: Probe, { TRUST_PROXY }: Env): string {
+function checkAddress(firstChunk: string, { TRUST_PROXY }: Env): string {
   if (!TRUST_PROXY)
     throw new StartError(
       "All visitors share the proxy's rate limits",
       "set TRUST_PROXY=true",
     );
-  if (text.includes(FAKE_CLIENT_ADDRESS))
+  if (firstChunk.includes(FAKE_CLIENT_ADDRESS))
     throw new StartError(
       "The proxy does not name the client, so visitors share their rate limits or can evade them",
       "let it set X-Forwarded-For (nginx: proxy_set_header X-Forwarded-For $remote_addr)",

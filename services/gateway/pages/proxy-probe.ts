@@ -7,7 +7,7 @@ import { getClientIp } from "../requests/request.ts";
 
 export const PROXY_PROBE_PATH = "/health/proxy";
 /** The pause between the two events. If they still arrive together, the proxy buffers the stream. */
-export const PROXY_PROBE_PAUSE_MS = 3_000;
+const PAUSE_MS = 3_000;
 
 export function sendProxyProbe(
   req: IncomingMessage,
@@ -21,9 +21,6 @@ export function sendProxyProbe(
     "X-Accel-Buffering": "no",
   });
   res.write(`event: client\ndata: ${JSON.stringify({ address })}\n\n`);
-  const timer = setTimeout(
-    () => res.end("event: end\ndata: {}\n\n"),
-    PROXY_PROBE_PAUSE_MS,
-  );
+  const timer = setTimeout(() => res.end("event: end\ndata: {}\n\n"), PAUSE_MS);
   res.once("close", () => clearTimeout(timer));
 }
