@@ -253,7 +253,8 @@ it(
       .replace(/client_max_body_size.+/, "")
       .replace(
         /proxy_set_header X-Forwarded-For.+/,
-        "proxy_ignore_headers X-Accel-Buffering;",
+        // Over HTTP/2, nginx holds events back only if it also compresses them.
+        "proxy_ignore_headers X-Accel-Buffering; gzip on; gzip_types text/event-stream;",
       );
     await startProxy("nginx", misconfiguredNginx, publicPort);
     const mongo = new MongoClient(
