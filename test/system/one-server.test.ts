@@ -253,7 +253,7 @@ it(
       .replace(/client_max_body_size.+/, "")
       .replace(
         /proxy_set_header X-Forwarded-For.+/,
-        // Over HTTP/2, nginx holds events back only if it also compresses them.
+        // Compression is needed too, because over HTTP/2 nginx passes small events on even while buffering is on.
         "proxy_ignore_headers X-Accel-Buffering; gzip on; gzip_types text/event-stream;",
       );
     await startProxy("nginx", misconfiguredNginx, publicPort);

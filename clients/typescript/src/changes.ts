@@ -41,7 +41,7 @@ export async function changes(options: Changes): Promise<AsyncGenerator<Change>>
   const state: StreamState = { lastEventId: options.lastEventId, retryMs: 1_000 };
   const messages = readMessages(requireBody(await requestStream(options, state)), state);
   // The first message has the position from which a later connection continues. It is read now, because a body that
-  // waits for the caller can be lost: Node.js cancels it when it collects the response.
+  // waits for the caller can be lost: Node.js cancels it when the response is garbage-collected.
   const ready = await messages.next();
   if (ready.done) throw new Error("The stream has ended before it was open.");
   advancePosition(ready.value, options, state);

@@ -22,7 +22,7 @@ it.each([
   ["127.0.0.1", false],
   ["localhost", true],
 ])(
-  "TLS begins with the host %s, and names it to the server: %s",
+  "a TLS handshake begins, and has a server name only if the host is no IP address (%s)",
   async (host, isNamed) => {
     let hello = "";
     await using server = createServer((socket) =>
