@@ -27,12 +27,11 @@ const actions = {
   },
 };
 
-// `defaults` is set for a comparison with release 1.9.0.
 const { MONGO_URL: mongoUrl, DB_PREFIX } = process.env;
 const database = () => `${DB_PREFIX}_imports`;
 const broker = new ServiceBroker({
   logger: false,
-  middlewares: [backbone({ mongoUrl, amqpUrl: false, database, defaults: "1.8" })],
+  middlewares: [backbone({ mongoUrl, amqpUrl: false, database })],
 });
 broker.createService({ name: "shop", mixins: [outboxMixin()], actions });
 await broker.start();

@@ -47,13 +47,6 @@ const README_EDITS: readonly Edit[] = [
 
 /** Makes the README's program await its inserts, instead of using `later`. */
 const AWAIT_EDITS: readonly Edit[] = [[/(tx\.collection\("\w+"\))\.later/g, "await $1"]];
-/** The options that the manual of release 1.9.0 recommends, for a comparison with that release. */
-const LAST_RELEASE_EDITS: readonly Edit[] = [
-  [
-    /backbone\(\{/,
-    '$& defaults: "1.8", restoreInput: !process.env.RELAY.startsWith("options"),',
-  ],
-];
 
 const instrument = (program: string, edits: readonly Edit[]): string =>
   edits.reduce((text, [find, replace]) => {
@@ -111,9 +104,6 @@ async function install(folder: string, checkout: string): Promise<string> {
     "reading-library.mjs": read("test/proof/bench/shop/reading-library.mjs"),
   };
   for (const [file, text] of Object.entries(programs))
-    writeFileSync(
-      join(folder, file),
-      instrument(text, checkout === ROOT ? [] : LAST_RELEASE_EDITS),
-    );
+    writeFileSync(join(folder, file), text);
   return folder;
 }
