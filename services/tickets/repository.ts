@@ -163,7 +163,7 @@ export async function loadGroup(
 }
 
 /** A filter that selects the attachments or comments of one or more tickets. */
-type TicketIdFilter = { ticketId: string | { $in: string[] } };
+export type TicketIdFilter = { ticketId: string | { $in: string[] } };
 
 /** Returns the filter for the comments or attachments of a ticket and of all its duplicates. */
 export async function buildFilterWithDuplicates(

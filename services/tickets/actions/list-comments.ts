@@ -3,6 +3,7 @@ import { isStaffOf } from "#shared/actor";
 import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { buildRepeatFilter } from "../merging/comments.ts";
 import { buildReadableFilter, comments, loadVisibleTicket } from "../repository.ts";
 import { viewComment } from "../views.ts";
 
@@ -14,12 +15,12 @@ export const listComments = implement("tickets.listComments", async (context) =>
   const visibilityFilter = isStaffOf(actor, ticket.buildingId)
     ? {}
     : { visibility: "public" as const };
-  // Staff and the contractor also get the comments of the ticket's duplicates. Comments that were copied to the
-  // duplicates are left out, because they would repeat the ticket's own.
-  const $or = [{ ticketId: id }, { copyOf: { $exists: false } }];
+  // Staff and the contractor also get the comments of the ticket's duplicates.
+  const readableFilter = await buildReadableFilter(store.db, ticket, actor);
+  const repeatFilter = await buildRepeatFilter(store.db, id, readableFilter);
   const page = await findPage(
     comments(store.db),
-    { ...(await buildReadableFilter(store.db, ticket, actor)), ...visibilityFilter, $or },
+    { ...readableFilter, ...visibilityFilter, ...repeatFilter },
     params,
     identity,
   );

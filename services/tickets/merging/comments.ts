@@ -3,6 +3,7 @@
  * resident's comments are not, because reporters must not read each other's comments.
  */
 
+import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
@@ -11,7 +12,12 @@ import { ReadersUnclearError } from "../errors.ts";
 import { publishComment, publishPhotos } from "../events.ts";
 import { getLeavingTime } from "../former-reporter.ts";
 import type { CommentDoc, TicketDoc } from "../model.ts";
-import { comments, loadActiveDuplicates, tickets } from "../repository.ts";
+import {
+  comments,
+  loadActiveDuplicates,
+  type TicketIdFilter,
+  tickets,
+} from "../repository.ts";
 import { findStandIns } from "../teams/team.ts";
 
 /**
@@ -35,6 +41,30 @@ function copyToDuplicates(
     comments(tx).later.insertOne(copy);
     publishComment(tx, duplicate, copy, authorId);
   }
+}
+
+/**
+ * Returns the filter that lists each comment of a ticket and its duplicates once. Copies outlast their merge, so the
+ * original may be on any of these tickets, or on none. In that case one copy is listed, the main ticket's if it has one.
+ */
+export async function buildRepeatFilter(
+  db: Db,
+  mainId: string,
+  { ticketId }: TicketIdFilter,
+): Promise<Filter<CommentDoc>> {
+  if (typeof ticketId === "string" || ticketId.$in.length === 1) return {};
+  const rows = await comments(db)
+    .find({ ticketId }, { projection: { ticketId: 1, copyOf: 1 }, sort: { _id: 1 } })
+    .toArray();
+  const ids = new Set(rows.map(({ _id }) => _id));
+  const copyIdByOriginal = new Map<string, string>();
+  for (const { _id, ticketId, copyOf } of rows) {
+    if (!copyOf || ids.has(copyOf)) continue;
+    if (ticketId === mainId || !copyIdByOriginal.has(copyOf))
+      copyIdByOriginal.set(copyOf, _id);
+  }
+  const copyIds = [...copyIdByOriginal.values()];
+  return { $or: [{ copyOf: { $exists: false } }, { _id: { $in: copyIds } }] };
 }
 
 /**

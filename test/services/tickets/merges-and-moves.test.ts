@@ -1,4 +1,4 @@
-/** Tests what follows a ticket: its duplicates' assignee, the status after a marketplace job, and the mark of a move-out. */
+/** Tests what follows a ticket: its duplicates' assignee and replies, the status after a marketplace job, and the mark of a move-out. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, later, newId } from "#backbone/basics";
 import { noteFormerReportersMessages } from "../../../services/tickets/migrations/former-reporters.ts";
@@ -107,6 +107,49 @@ describe("the assignee of a duplicate", () => {
       assigneeId,
       visitAt,
     });
+  });
+});
+
+describe("a reply that was copied to duplicates", () => {
+  async function replyToThree() {
+    const [{ main, duplicate: second }, third] = [await mergeTwo(), await report()];
+    await main.merge(third);
+    await staff("tickets.createComment", { id: main.id, body: "We come at 9." });
+    return [main, second, third];
+  }
+  /** Returns the id of the ticket on which each listed comment is stored. */
+  const listHolders = async ({ id }, call = staff) =>
+    (await call("tickets.listComments", { id })).items.map(({ ticketId }) => ticketId);
+
+  it("is listed once, as the original, on the main ticket", async () => {
+    const [main] = await replyToThree();
+    expect(await listHolders(main)).toEqual([main.id]);
+  });
+
+  it("is listed once after the main ticket has become the duplicate, and each reporter still reads it", async () => {
+    const group = await replyToThree();
+    const [first, second] = group;
+    await second.step("in_progress");
+    await second.merge(first);
+    expect(await listHolders(second)).toEqual([first.id]);
+    for (const ticket of group)
+      expect(await listHolders(ticket, tickets.as(ticket.reporter))).toEqual([ticket.id]);
+  });
+
+  it("is listed once, as the ticket's own copy, if the duplicates are merged without the original", async () => {
+    const [main, second, third] = await replyToThree();
+    await main.withdraw();
+    await third.merge(second);
+    expect(await listHolders(third)).toEqual([third.id]);
+  });
+
+  it("is listed once on another main ticket, because its new duplicates' reporters have read it", async () => {
+    const [[main, second, third], other] = [await replyToThree(), await report()];
+    await main.withdraw();
+    await other.merge(second);
+    await other.merge(third);
+    expect(await listHolders(other)).toHaveLength(1);
+    expect(await listHolders(other, tickets.as(other.reporter))).toEqual([]);
   });
 });
 
