@@ -15,6 +15,7 @@ import { fetchReadiness } from "../../../cli/supervisor/readiness.ts";
 import { readFreeBytes } from "../../../cli/system/stall-watch.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { isLinux, itUnless } from "../../support/linux.ts";
+import { withChannel } from "../../support/stored-formats/queues.ts";
 
 const DEADLINE_MS = 300_000;
 const SETTINGS = {
@@ -106,21 +107,19 @@ it("RabbitMQ waits for room, its damaged data are set aside, and a queued event 
     200,
     admin.post("/ops/pauses", { service: "analytics", reason: "Test" }),
   );
-  const { username, password, origin } = new URL(start.run().managementUrl);
-  const headers = { authorization: `Basic ${btoa(`${username}:${password}`)}` };
-  let queue: object | undefined;
-  const readQueue = async () => {
-    const response = await fetch(`${origin}/api/queues/events/analytics.q`, { headers });
-    queue = await response.json();
-    return queue;
-  };
+  // The queue itself is asked, because the management API's counts can be out of date.
+  const checkQueue = () =>
+    withChannel(start.run().amqpUrl, (channel) => channel.checkQueue("analytics.q"));
   await until(
-    () => `the pause in ${JSON.stringify(queue)}\n${start.output()}`,
-    async () => (await readQueue()).consumers === 0,
+    () => `the pause in:\n${start.output()}`,
+    async () => (await checkQueue()).consumerCount === 0,
   );
-  const { messages } = await readQueue();
+  const { messageCount } = await checkQueue();
   const expectEvent = await addBuilding(admin);
-  await until("the queued event", async () => (await readQueue()).messages > messages);
+  await until(
+    "the queued event",
+    async () => (await checkQueue()).messageCount > messageCount,
+  );
 
   fill();
   killRabbit();
