@@ -5,13 +5,13 @@ import { join } from "node:path";
 import { ROOT } from "./root.ts";
 
 export const LAST_RELEASE = {
-  version: "1.9.0",
-  commit: "4002f341",
+  version: "2.0.0",
+  commit: "5fd542db",
   /**
    * The commits whose benchmarks and fault runs count as the release's results. They are release candidates, or differ
    * from the release only in tests and documentation.
    */
-  measuredCommits: ["2508079a", "29c9deb4", "a9bcc2da"],
+  measuredCommits: ["a60cd665", "e6b49321", "4ee994b1", "e826bdbe", "2a036ebb"],
 };
 
 const GIT_OPTIONS = { cwd: ROOT, maxBuffer: 2 ** 30 };
@@ -23,10 +23,15 @@ export const hasLastRelease = (): boolean =>
 /**
  * Extracts files of the last release from the Git history into an existing folder. They use this checkout's packages.
  * @param paths the files and folders to extract, such as `mixins`
+ * @param commit the commit of an earlier release to extract instead
  */
-export function extractLastRelease(folder: string, paths: readonly string[]): void {
+export function extractLastRelease(
+  folder: string,
+  paths: readonly string[],
+  commit = LAST_RELEASE.commit,
+): void {
   execFileSync("tar", ["-x", "-C", folder], {
-    input: execFileSync("git", ["archive", LAST_RELEASE.commit, ...paths], GIT_OPTIONS),
+    input: execFileSync("git", ["archive", commit, ...paths], GIT_OPTIONS),
   });
   symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
 }

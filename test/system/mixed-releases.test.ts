@@ -19,7 +19,7 @@ import { allowServerErrors } from "../support/server-errors.ts";
 const RESIDENTS = ["Ann", "Ben", "Cem", "Dana"];
 const TICKETS_EACH = 15;
 const PRODUCT_PATHS =
-  "cli deploy mixins repl services moleculer.config.ts moleculer.config.js package.json".split(
+  "cli deploy mixins services moleculer.config.ts moleculer.config.js package.json".split(
     " ",
   );
 

@@ -15,12 +15,14 @@ import { waitFor } from "#harness/waits";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
+const RELEASE_1_9_0 = "4002f341";
+
 const defer = deferPerTest();
 
-function loadLibrary() {
+function loadLibrary(commit?: string) {
   const folder = mkdtempSync(join(tmpdir(), "residents-library-"));
   defer(() => rmSync(folder, { recursive: true }));
-  extractLastRelease(folder, ["mixins"]);
+  extractLastRelease(folder, ["mixins"], commit);
   return import(pathToFileURL(join(folder, "mixins/index.ts")).href);
 }
 
@@ -95,9 +97,10 @@ function loadLibrary() {
 );
 
 (hasLastRelease() ? it : it.skip)(
-  "the command `monitor` shows what the nodes of the last release know, and says what is missing",
+  "the command `monitor` shows what the nodes of release 1.9.0 know, and says what is missing",
   async () => {
-    const [ground, earlier] = [await libraryGround(defer), await loadLibrary()];
+    const ground = await libraryGround(defer);
+    const earlier = await loadLibrary(RELEASE_1_9_0);
     const cluster = { transporter: "Fake", namespace: ground.options.database("bus") };
     const start = (library, names, relay) =>
       ground.start(
