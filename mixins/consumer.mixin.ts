@@ -78,7 +78,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       stopBeforeService(this, this.archiver);
       if (!Object.values(handlers).some((handler) => "onDeadLetter" in handler)) return;
       const db = backbone.database(service);
-      const jobKind = createCompensationJob({ backbone, db, service }, handlers);
+      const jobKind = createCompensationJob({ backbone, db, service }, handlers, tools);
       const runner = new JobRunner({ service, backbone, tools }).add(jobKind);
       compensationRunners.set(this, runner);
       stopBeforeService(this, runner);

@@ -15,6 +15,7 @@ import { createTools, getBackbone } from "./service/backbone-of-service.ts";
 import { jobActions, keepApplicationActions } from "./service/job-actions.ts";
 import { sampleSchedules } from "./service/metrics.ts";
 import { createPendingCheck } from "./service/pending-events.ts";
+import type { BackboneService } from "./service/schema-types.ts";
 import { startStep } from "./service/start-step.ts";
 import { stopBeforeService } from "./service/stop-work.ts";
 
@@ -37,7 +38,9 @@ export interface JobsOptions<K = AnyJobKind<never>> {
  * Lets a service run the background jobs that its transactions create with `tx.schedule`. This mixin includes
  * `outboxMixin()`.
  */
-export function jobsMixin(options: JobsOptions<InlineJobKind>): Partial<ServiceSchema> {
+export function jobsMixin(
+  options: JobsOptions<InlineJobKind & ThisType<BackboneService>>,
+): Partial<ServiceSchema> {
   rejectUnknownOptions("jobsMixin()", options, ["kinds", "pools"]);
   const { kinds, pools } = options;
   return asMixin({

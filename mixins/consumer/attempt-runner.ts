@@ -7,6 +7,8 @@ import type { Refusal } from "../base/amqp/envelope.ts";
 import { CopyRefusedError } from "../base/amqp/send-copy.ts";
 import type { Delivery } from "../base/amqp/subscription.ts";
 import type { Logger } from "../base/contracts/tools.ts";
+import { deepCopy } from "../base/mongo/deep-copy.ts";
+import { BackgroundRun } from "../base/telemetry/background-run.ts";
 import {
   BookkeepingError,
   bookkeeping,
@@ -243,13 +245,18 @@ export class AttemptRunner {
     { attempt, error }: StepOfKind<"record">,
   ): Promise<number> {
     const { context, logger, router, meter } = this.#options;
-    const { eventType, eventId } = item.event;
+    const { eventType, eventId, payload, meta } = item.event;
     meter.onFailed(eventType);
     item.state.errorCode = getErrorCode(error);
     logger.warn(
       `${context.service}: ${eventType} ${eventId} failed at attempt ${attempt} (${describeError(error)}).`,
     );
     if (attempt === 1) logStack(logger, error);
+    void new BackgroundRun(
+      { service: context.tools.self, name: eventType, method: "handle" },
+      deepCopy(payload),
+      meta,
+    ).reportFailure(error);
     return router.recordFailure(item, attempt, error, context.backbone.clock());
   }
 

@@ -3,11 +3,14 @@
  * dead letter, and the hook runs in the transaction that completes the job. So the hook takes effect once, and an error
  * in it delays neither the dead letter nor the queue.
  */
+
 import type { ConsumeMessage } from "amqplib";
 import { decode } from "../base/amqp/envelope.ts";
 import { readEventMeta } from "../base/amqp/message.ts";
+import type { ServiceTools } from "../base/contracts/tools.ts";
 import { libraryCollection } from "../base/mongo/library-collection.ts";
 import type { Doc } from "../base/mongo/session-collection.ts";
+import { BackgroundRun } from "../base/telemetry/background-run.ts";
 import { UnavailableError } from "../base/util/errors/errors.ts";
 import { type Archive, COMPENSATION_JOB } from "../dead-letters/archive-batch.ts";
 import { loadContent } from "../dead-letters/body.ts";
@@ -17,11 +20,11 @@ import {
   listInboxKeys,
 } from "../dead-letters/dead-letter.ts";
 import { INBOX } from "../idempotency/inbox.ts";
-import type { AnyJobKind, JobTools } from "../jobs/job.ts";
+import type { AnyJobKind } from "../jobs/job.ts";
 import { validateAndComplete } from "../jobs/kinds.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { acceptsEvent, findHandler, type Handlers } from "./handler.ts";
+import { acceptsEvent, copyForHandler, findHandler, type Handlers } from "./handler.ts";
 
 export const hasOnDeadLetterHook = (handlers: Handlers, eventType: string): boolean =>
   findHandler(handlers, eventType)?.onDeadLetter !== undefined;
@@ -29,11 +32,12 @@ export const hasOnDeadLetterHook = (handlers: Handlers, eventType: string): bool
 export const createCompensationJob = (
   archive: Archive,
   handlers: Handlers,
+  tools: ServiceTools<never>,
 ): AnyJobKind<never> =>
   validateAndComplete({
     kind: COMPENSATION_JOB,
     run:
-      async ({ data }: JobDoc<{ id: string }>, tools) =>
+      async ({ data }: JobDoc<{ id: string }>) =>
       (tx: Tx) =>
         runOnDeadLetterHook(archive, handlers, data.id, tx, tools),
   });
@@ -43,7 +47,7 @@ async function runOnDeadLetterHook(
   handlers: Handlers,
   id: string,
   tx: Tx,
-  { store: _, signal: __, ...tools }: JobTools<never>,
+  tools: ServiceTools<never>,
 ): Promise<void> {
   const deadLetters = libraryCollection<DeadLetter>(tx, DEAD_LETTERS);
   const deadLetter = await deadLetters.findOne({ _id: id });
@@ -64,7 +68,7 @@ async function runOnDeadLetterHook(
   );
   // An invalid message never reached a handler, so its `onDeadLetter` hook is not called.
   if (!decoded.ok) return;
-  const { event } = decoded;
+  const event = copyForHandler(decoded.event);
   const handler = findHandler(handlers, event.eventType);
   if (!handler?.onDeadLetter || !acceptsEvent(handler, event)) return;
   // Record that the `onDeadLetter` hook has run. If an operator replays the dead letter at the same moment, this update
@@ -77,8 +81,13 @@ async function runOnDeadLetterHook(
   inbox.insertMany(inboxKeys.map((_id) => ({ _id })));
   inbox.deleteMany({ _id: { $in: inboxKeys } });
   const { code, message, place } = deadLetter;
-  await handler.onDeadLetter(event, tx, {
-    ...tools,
-    error: { code, message, ...(place && { place }) },
-  });
+  const error = { code, message, ...(place && { place }) };
+  const run = new BackgroundRun(
+    { service: tools.self, name: event.eventType, method: "onDeadLetter" },
+    event.payload,
+    tx.cause,
+  );
+  await run.execute(() =>
+    handler.onDeadLetter?.(event, tx, run.createTools(tools, { error })),
+  );
 }

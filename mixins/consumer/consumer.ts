@@ -32,7 +32,7 @@ import { ConfirmedPublisher } from "../base/amqp/publisher.ts";
 import { queueDepths } from "../base/amqp/queue-depths.ts";
 import { createCopySender } from "../base/amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../base/amqp/subscription.ts";
-import type { Tools } from "../base/contracts/tools.ts";
+import type { ServiceTools } from "../base/contracts/tools.ts";
 import { UnavailableError } from "../base/util/errors/errors.ts";
 import {
   isInfrastructureFailure,
@@ -65,7 +65,7 @@ export interface ConsumerOptions {
   service: string;
   backbone: Backbone;
   handlers: Handlers;
-  tools: Tools<string>;
+  tools: ServiceTools<string>;
 }
 
 /** How long `stop` waits for running handlers before it aborts their transactions. */

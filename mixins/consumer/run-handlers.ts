@@ -2,21 +2,17 @@
 import type { EventName } from "../base/contracts/contract.ts";
 import { findErasedPersonId } from "../base/contracts/personal.ts";
 import { Batch } from "../base/mongo/batching/batch.ts";
-import { deepCopy } from "../base/mongo/deep-copy.ts";
 import { CallbackRun } from "../base/mongo/run.ts";
 import { runInScope } from "../base/mongo/scope.ts";
 import type { TransactionAttempt } from "../base/mongo/transaction-attempt.ts";
-import {
-  continueRequest,
-  continueTrace,
-  deriveEventMeta,
-} from "../base/telemetry/propagation.ts";
+import { BackgroundRun } from "../base/telemetry/background-run.ts";
+import { continueTrace, deriveEventMeta } from "../base/telemetry/propagation.ts";
 import { withSpan } from "../base/telemetry/span.ts";
 import { rethrowFromApplication } from "../base/util/errors/origin.ts";
 import { isolateContext } from "../base/util/process/async-context.ts";
 import { openTx } from "../outbox/tx.ts";
 import { erasePerson } from "./erase-person.ts";
-import type { EventHandler, EventWithTx } from "./handler.ts";
+import { copyForHandler, type EventHandler, type EventWithTx } from "./handler.ts";
 import { HandlerTimeout } from "./handler-timeout.ts";
 import type { ConsumerContext, TransactionItem } from "./work-item.ts";
 
@@ -49,12 +45,11 @@ export async function runHandlers(
     { event }: TransactionItem,
     run: CallbackRun,
   ): EventWithTx<EventName, string> => {
-    const cause = deriveEventMeta(event, service, settings.metaKeys);
+    const cause = deriveEventMeta(event, service, settings);
     const options = Object.assign(backbone.transactionOptions(service, cause), { now });
     const { tx, runCommitHooks: onCommitted } = openTx(options, run);
     afterCommitHooks.push(onCommitted);
-    // The handler gets a copy of the event, because it may modify the event and then run again.
-    return { event: deepCopy(event) as typeof event, tx };
+    return { event: copyForHandler(event), tx };
   };
   attempt.isShared = isShared;
   if (isShared) attempt.batch = new Batch();
@@ -96,15 +91,26 @@ async function runHandler(
   eventsWithTx: EventsWithTx,
   signal: AbortSignal,
 ): Promise<void> {
-  // The events of one `handleAll` call come from different requests, so the call continues none of their request
-  // contexts or traces.
-  if (eventsWithTx.length > 1)
-    return handler?.handleAll?.(eventsWithTx, { ...tools, signal });
+  if (!handler) return;
   const [{ event, tx }] = eventsWithTx;
-  const call = continueRequest(tools.call, meta, settings.metaKeys);
+  const definition = { service: tools.self, name: event.eventType };
+  if (eventsWithTx.length > 1) {
+    // The events of one `handleAll` call come from different requests, so the call continues none of their request
+    // contexts or traces.
+    const payloads = eventsWithTx.map(({ event }) => event.payload);
+    const run = new BackgroundRun({ ...definition, method: "handleAll" }, payloads, {});
+    return run.execute(() =>
+      handler.handleAll?.(eventsWithTx, run.createTools(tools, { signal })),
+    );
+  }
+  const run = new BackgroundRun(
+    { ...definition, method: "handle" },
+    event.payload,
+    tx.cause,
+  );
   const handle = () =>
     continueTrace(settings.openTelemetry, meta, () =>
-      handler?.handle(event, tx, { ...tools, call, signal }),
+      run.execute(() => handler.handle(event, tx, run.createTools(tools, { signal }))),
     );
   return span ? withSpan(span, handle) : handle();
 }

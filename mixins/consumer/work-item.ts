@@ -4,7 +4,7 @@ import type { Backbone } from "../backbone.ts";
 import type { DeliveryState } from "../base/amqp/delivery.ts";
 import type { IncomingEvent } from "../base/amqp/envelope.ts";
 import type { Delivery } from "../base/amqp/subscription.ts";
-import type { Tools } from "../base/contracts/tools.ts";
+import type { ServiceTools } from "../base/contracts/tools.ts";
 import type { Span } from "../base/telemetry/span.ts";
 import type { Candidate } from "./batching/next-batch.ts";
 import type { EventHandler } from "./handler.ts";
@@ -38,7 +38,7 @@ export interface ConsumerContext {
   readonly service: string;
   readonly backbone: Backbone;
   readonly db: Db;
-  readonly tools: Tools<string>;
+  readonly tools: ServiceTools<string>;
   /** The abort controllers of the running transactions, so that the consumer can abort them when it stops. */
   readonly running?: Set<AbortController>;
 }

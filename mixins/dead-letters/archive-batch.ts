@@ -132,7 +132,7 @@ async function scheduleOnDeadLetterJob(
     eventId: incomingDeadLetter.eventId,
     meta: readEventMeta(incomingDeadLetter as unknown as ConsumeMessage),
   };
-  const cause = deriveEventMeta(event, service, backbone.settings.metaKeys);
+  const cause = deriveEventMeta(event, service, backbone.settings);
   const options = backbone.transactionOptions(service, cause);
   const { tx, runCommitHooks } = openTx(options, run);
   await tx.schedule({

@@ -75,7 +75,7 @@ export interface TypedJobKind<D extends object> extends InlineJobKind {
  * await tx.schedule(confirm.job({ data: { sku: "A-1" } }));
  */
 export const jobKind = <D extends object = Untyped>(
-  options: JobKindOptions<D>,
+  options: JobKindOptions<D> & ThisType<Untyped>,
 ): TypedJobKind<D> => ({
   ...(options as InlineJobKind),
   job: (job) => ({ ...job, kind: options.kind }) as KeyedJobRequest,

@@ -11,17 +11,17 @@ import { randomUUID } from "node:crypto";
 import { isDate } from "node:util/types";
 import type { Collection, Db, Document, Filter } from "mongodb";
 import type { Untyped } from "../base/contracts/contract.ts";
-import type { Tools } from "../base/contracts/tools.ts";
 import { dropIndexes } from "../base/mongo/drop-indexes.ts";
 import { libraryCollection } from "../base/mongo/library-collection.ts";
 import { rejectNameCollisions, withoutField } from "../base/mongo/name-collisions.ts";
+import type { ContextTools } from "../base/telemetry/background-run.ts";
 import { backOff } from "../base/util/time/back-off.ts";
 import { DAY_MS } from "../base/util/time/clock.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { BackgroundStore } from "../outbox/store.ts";
 import type { Tx } from "../outbox/tx.ts";
 
-export interface JobTools<O extends string> extends Tools<O> {
+export interface JobTools<O extends string> extends ContextTools<O> {
   readonly store: BackgroundStore<O>;
   /**
    * Aborted when the job's function must stop: it has exceeded its time limit, another node has taken over the job, the

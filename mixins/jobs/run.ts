@@ -2,10 +2,10 @@
 
 import type { Collection } from "mongodb";
 import type { Backbone } from "../backbone.ts";
-import type { Tools } from "../base/contracts/tools.ts";
+import type { ServiceTools } from "../base/contracts/tools.ts";
 import { deepCopy } from "../base/mongo/deep-copy.ts";
 import { libraryCollection } from "../base/mongo/library-collection.ts";
-import { continueRequest } from "../base/telemetry/propagation.ts";
+import { BackgroundRun } from "../base/telemetry/background-run.ts";
 import { activeSpan } from "../base/telemetry/span.ts";
 import { JobTimeoutError } from "../base/util/errors/errors.ts";
 import { getErrorCode, isTransient } from "../base/util/errors/failure.ts";
@@ -19,8 +19,10 @@ import {
 import { later } from "../base/util/time/clock.ts";
 import { withTimeout } from "../base/util/time/in-time.ts";
 import { Checkpoint } from "../base/util/values/checkpoint.ts";
+import { getField } from "../base/util/values/get-field.ts";
 import type { SharedItem } from "../outbox/batching/group-commit.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
+import type { BackgroundStore } from "../outbox/store.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { closeEarlierRuns, keepFailedJob } from "./failed-jobs.ts";
 import {
@@ -70,7 +72,7 @@ const CRASH_REPORT = {
 export interface RunOptions<O extends string> {
   service: O;
   backbone: Backbone;
-  tools: Tools<O>;
+  tools: ServiceTools<O>;
   /** How often the leases of running jobs are renewed. */
   renewMs?: number;
   /** Checks whether the event that a job type's `waitsFor` names is still on its way to the service. */
@@ -84,6 +86,7 @@ export interface RunOptions<O extends string> {
 interface RunOutcome<O extends string> {
   job: JobDoc;
   result: unknown;
+  background: BackgroundRun;
   /**
    * A snapshot of the job object that was passed to the application's function. The code that stores the result may
    * change that object, so the snapshot is restored before each attempt of the transaction that stores it.
@@ -124,7 +127,8 @@ export class JobRun<O extends string> {
   readonly #kind: AnyJobKind<O>;
   /** The job as it was claimed. The application's functions get copies, so that they can't change it. */
   readonly #job: JobDoc;
-  readonly #tools: JobTools<O>;
+  readonly #tools: ServiceTools<O>;
+  readonly #store: BackgroundStore<O>;
   readonly #rateLimiter: Pausable | undefined;
   readonly #stop = new AbortController();
   /** Whether the job has succeeded or failed permanently, so that it will not run again. */
@@ -147,20 +151,16 @@ export class JobRun<O extends string> {
     if (storedJob._id.startsWith(`${storedJob.kind}/${REPEAT_KEY}`))
       this.#scheduleId = storedJob.kind;
     this.#job = { ...storedJob, kind: kind.kind };
-    this.#tools = {
-      ...tools,
-      call: continueRequest(tools.call, storedJob.cause, backbone.settings.metaKeys),
-      throttle: async (ms) => rateLimiter?.pause?.(ms),
-      // The events that a job publishes have the service as their actor, not the user who caused the job.
-      store: backbone.store(service, {
-        ...storedJob.cause,
-        actorId: `system:${service}`,
-      }),
-    };
+    this.#tools = tools;
+    // The events that a job publishes have the service as their actor, not the user who caused the job.
+    this.#store = backbone.store(service, {
+      ...storedJob.cause,
+      actorId: `system:${service}`,
+    });
   }
 
   get #jobs(): Collection<JobDoc> {
-    return libraryCollection<JobDoc>(this.#tools.store.db, JOBS);
+    return libraryCollection<JobDoc>(this.#store.db, JOBS);
   }
 
   /** Aborts the run, because the node is shutting down. This doesn't count as a failure, and the job runs again later. */
@@ -170,7 +170,7 @@ export class JobRun<O extends string> {
 
   /** Runs the job and stores its outcome. The promise never rejects, because errors are stored or logged. */
   async run(): Promise<void> {
-    const { logger } = this.#tools;
+    const { logger, self } = this.#tools;
     const job = this.#job;
     const { lapses = 0 } = job;
     if (lapses > TOLERATED_LAPSES)
@@ -187,10 +187,13 @@ export class JobRun<O extends string> {
         job,
         limits,
         async (signal, suspendTimeout) => {
-          const tools = { ...this.#tools, signal };
-          if (this.#kind.waitsFor && (await this.#mustWait(tools, suspendTimeout)))
+          if (this.#kind.waitsFor && (await this.#mustWait(signal, suspendTimeout)))
             return undefined;
-          return this.#callApplication((jobCopy) => this.#kind.run(jobCopy, tools));
+          return this.#callApplication((jobCopy, run) =>
+            run.execute(() =>
+              this.#kind.run.call(self, jobCopy, this.#createTools(run, signal)),
+            ),
+          );
         },
       );
       if (!outcome) {
@@ -220,9 +223,26 @@ export class JobRun<O extends string> {
     }
   }
 
-  async #mustWait(tools: JobTools<O>, suspendTimeout: SuspendTimeout): Promise<boolean> {
-    const { result: event } = await this.#callApplication((jobCopy) =>
-      this.#kind.waitsFor?.(jobCopy, tools),
+  #createTools(run: BackgroundRun, signal: AbortSignal): JobTools<O> {
+    const throttle = async (ms: number) => this.#rateLimiter?.pause?.(ms);
+    return run.createTools(this.#tools, { store: this.#store, signal, throttle });
+  }
+
+  #describeRun({ kind: name, data, cause }: JobDoc): BackgroundRun {
+    return new BackgroundRun(
+      { service: this.#tools.self, name, method: "run" },
+      data,
+      cause,
+    );
+  }
+
+  async #mustWait(signal: AbortSignal, suspendTimeout: SuspendTimeout): Promise<boolean> {
+    const { result: event } = await this.#callApplication((jobCopy, run) =>
+      this.#kind.waitsFor?.call(
+        this.#tools.self,
+        jobCopy,
+        this.#createTools(run, signal),
+      ),
     );
     const { isEventPending } = this.#options;
     if (!event || !isEventPending) return false;
@@ -244,7 +264,7 @@ export class JobRun<O extends string> {
    * - Its schedule was removed. It is then deleted.
    */
   async #endIfObsolete(_id: string): Promise<boolean> {
-    const { store, logger } = this.#tools;
+    const [store, { logger }] = [this.#store, this.#tools];
     const job = this.#job;
     if (job.isOvertaken) {
       await this.#giveUp(
@@ -275,11 +295,14 @@ export class JobRun<O extends string> {
     );
   }
 
-  async #callApplication(callback: (job: never) => unknown): Promise<RunOutcome<O>> {
-    const jobCopy = deepCopy(this.#job);
+  async #callApplication(
+    callback: (job: never, run: BackgroundRun) => unknown,
+  ): Promise<RunOutcome<O>> {
+    const jobCopy = deepCopy(this.#job) as JobDoc;
+    const background = this.#describeRun(jobCopy);
     try {
-      const end = await callback(jobCopy as never);
-      return { job: this.#job, result: end, checkpoint: new Checkpoint(jobCopy) };
+      const result = await background.enter(() => callback(jobCopy as never, background));
+      return { job: this.#job, result, background, checkpoint: new Checkpoint(jobCopy) };
     } catch (error) {
       return rethrowFromApplication(error);
     }
@@ -295,18 +318,9 @@ export class JobRun<O extends string> {
     const now = this.#options.backbone.clock();
     const failures = (job.failures ?? 0) + 1;
     if (failures === 1 && !isTransient(error)) logStack(this.#tools.logger, error);
-    // An outage or a write conflict is not the job's fault, so its retry is `free`: it doesn't count as a failure. That
-    // ends once such errors have lasted for more than a day.
-    const retry: Retry | null =
-      isTransient(error) && !isUnavailableTooLong(job, now)
-        ? { inMs: unavailablePauseMs(job, now), free: true }
-        : await planRetry(
-            this.#kind,
-            failures,
-            error,
-            deepCopy(job) as never,
-            new Date(now),
-          );
+    const retry = await this.#planRetry(failures, error, now);
+    if (!getField(retry, "free"))
+      void this.#describeRun(deepCopy(job) as JobDoc).reportFailure(error);
     if (retry === null) return this.#giveUp(failures, error);
     const { inMs, free } =
       typeof retry === "number" ? { inMs: retry, free: false } : retry;
@@ -331,12 +345,27 @@ export class JobRun<O extends string> {
   }
 
   /**
+   * An outage or a write conflict is not the job's fault, so its retry is `free`: it doesn't count as a failure. That
+   * ends once such errors have lasted for more than a day.
+   */
+  async #planRetry(failures: number, error: unknown, now: Date): Promise<Retry | null> {
+    const job = this.#job;
+    if (isTransient(error) && !isUnavailableTooLong(job, now))
+      return { inMs: unavailablePauseMs(job, now), free: true };
+    const kind = {
+      kind: job.kind,
+      retryAfter: this.#kind.retryAfter?.bind(this.#tools.self),
+    };
+    return planRetry(kind, failures, error, deepCopy(job) as never, new Date(now));
+  }
+
+  /**
    * Lets the job fail permanently, and stores the result of its type's `giveUp` function. If `giveUp` fails too, the
    * job still ends, and is kept for an operator even with `keepFailed: false`.
    * @throws an outage or a write conflict. The job then stays, and runs again when its lease expires
    */
   async #giveUp(failures: number, error: unknown): Promise<void> {
-    const { logger, store } = this.#tools;
+    const { logger, self } = this.#tools;
     const job = this.#job;
     this.hasEnded = true;
     const failure = { service: this.#options.service, job, failures, error };
@@ -349,7 +378,7 @@ export class JobRun<O extends string> {
     };
     try {
       const giveUpCall = this.#callApplication((jobCopy) =>
-        this.#kind.giveUp(jobCopy, error),
+        this.#kind.giveUp.call(self, jobCopy, error),
       );
       const outcome = await withTimeout(
         RESULT_TIMEOUT_MS,
@@ -367,7 +396,7 @@ export class JobRun<O extends string> {
       logger.warn(
         `job ${job._id}: giveUp has failed too (${describeError(giveUpError)})`,
       );
-      await store.inTransaction(async (tx) => {
+      await this.#store.inTransaction(async (tx) => {
         await deleteClaimed(tx, [job]);
         this.#recordRun(tx, "failed", failures);
         await keepFailedJob(tx, { ...failure, giveUpError: toErrorReport(giveUpError) });
@@ -380,7 +409,7 @@ export class JobRun<O extends string> {
    * @throws JobLostError if this run has lost its claim on the job
    */
   async #commitOutcome(outcome: RunOutcome<O>): Promise<void> {
-    const { store } = this.#tools;
+    const [store, { self }] = [this.#store, this.#tools];
     const { kind, endTogether } = this.#kind;
     const storeResults = async (
       members: readonly SharedItem<O, RunOutcome<O>>[],
@@ -399,8 +428,9 @@ export class JobRun<O extends string> {
       // Without `endTogether`, a result that is not a function is ignored. It is just what `run` happened to return,
       // such as a mail server's response.
       const runResultCallback = async (): Promise<void> => {
-        if (endTogether) await endTogether(ends);
-        else if (typeof item.result === "function") await (item.result as Settle<O>)(tx);
+        if (endTogether) await endTogether.call(self, ends);
+        else if (typeof item.result === "function")
+          await item.background.enter(() => (item.result as Settle<O>).call(self, tx));
       };
       await withTimeout(RESULT_TIMEOUT_MS, runResultCallback(), createResultTimeoutError);
     };

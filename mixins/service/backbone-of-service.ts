@@ -2,13 +2,19 @@
  * Helpers with which a Moleculer service gets `broker.backbone`, the library's shared state, and what is derived from
  * it.
  */
+
 import type { Context, Service } from "moleculer";
 import type { Backbone } from "../backbone.ts";
 import type { EventMeta } from "../base/amqp/envelope.ts";
 import { createCall } from "../base/contracts/call.ts";
 import { normalizeServiceName } from "../base/contracts/schema/checked-action.ts";
-import type { Tools } from "../base/contracts/tools.ts";
-import { pickContext, readTraceparent } from "../base/telemetry/propagation.ts";
+import type { ServiceTools } from "../base/contracts/tools.ts";
+import { findBackgroundRun } from "../base/telemetry/background-run.ts";
+import {
+  pickContext,
+  pickHeaders,
+  readTraceparent,
+} from "../base/telemetry/propagation.ts";
 import { SetupError } from "../base/util/errors/setup-error.ts";
 import { getField } from "../base/util/values/get-field.ts";
 import { formatId } from "../base/util/values/ids.ts";
@@ -28,7 +34,8 @@ export function getBackbone({ broker, name }: Service): Backbone {
 /**
  * Creates the helpers that a service's event handlers and jobs get as an argument. `deps` is taken from `service.deps`.
  */
-export const createTools = (service: Service): Tools<never> => ({
+export const createTools = (service: Service): ServiceTools<never> => ({
+  self: service,
   call: createCall(service.broker),
   registry: getBackbone(service).registry,
   logger: service.logger,
@@ -37,16 +44,23 @@ export const createTools = (service: Service): Tools<never> => ({
 
 /**
  * Builds the metadata for the events that a call publishes: its request id, user and trace. The user is
- * `system:{service}` if there is no call, or if the option `actorOf` returns no user.
+ * `system:{service}` if there is no call, or if the option `actorOf` returns no user. Without a call, the
+ * events of a job continue the job's request.
  */
 export function buildCause(service: Service, ctx: Context | null | undefined): EventMeta {
   const serviceActorId = `system:${normalizeServiceName(service)}`;
-  const { actorOf, metaKeys, openTelemetry } = getBackbone(service).settings;
+  const { actorOf, metaKeys, headerKeys, openTelemetry } = getBackbone(service).settings;
   const traceparent =
     readTraceparent(openTelemetry) ?? toHeaderValue(getField(ctx?.meta, "traceparent"));
-  if (!ctx) return { actorId: serviceActorId, ...(traceparent && { traceparent }) };
+  if (!ctx)
+    return {
+      ...findBackgroundRun()?.cause,
+      actorId: serviceActorId,
+      ...(traceparent && { traceparent }),
+    };
   const { span, meta, requestID } = ctx;
   const context = pickContext(meta, metaKeys);
+  const headers = pickHeaders(getField(ctx, "headers"), headerKeys);
   const traceID = toHeaderValue(span?.traceID);
   return {
     correlationId:
@@ -56,6 +70,7 @@ export function buildCause(service: Service, ctx: Context | null | undefined): E
     actorId: actorOf(ctx) ?? serviceActorId,
     ...(traceparent && { traceparent }),
     ...(context && { context }),
+    ...(headers && { headers }),
     ...(span &&
       traceID && { parentSpan: { id: span.id, traceID, sampled: span.sampled } }),
   };

@@ -2,8 +2,10 @@
  * Middleware hooks for actions that are called from inside a transaction. They send the transaction's buffered inserts
  * before the call, and run the called action outside the transaction.
  */
+
 import type { CallingOptions, Context } from "moleculer";
 import { enterCall, findRun, getScope } from "../base/mongo/scope.ts";
+import { callInBackgroundRun } from "../base/telemetry/background-run.ts";
 import { isServiceUnavailable } from "../base/util/errors/failure.ts";
 import { rethrowFromBackbone } from "../base/util/errors/origin.ts";
 import { watchMerge } from "../outbox/input-guard.ts";
@@ -33,7 +35,9 @@ export const guardCalls =
   (action, params, options) => {
     const call = (): CallPromise => {
       const noteMerge = options?.parentCtx && watchMerge(options.parentCtx);
-      const callPromise = next(action, params, options);
+      const callPromise = callInBackgroundRun(options, (continued) =>
+        next(action, params, continued),
+      );
       if (noteMerge) {
         const note = (): void => noteMerge(callPromise.ctx?.meta);
         callPromise.then(note, note);

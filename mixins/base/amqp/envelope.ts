@@ -39,7 +39,7 @@ export interface EventMeta {
   traceparent?: string;
   /** The service that published the event. */
   producer?: string;
-  /** The custom headers that the publisher has added. */
+  /** The custom headers that the publisher has added, and those of its `ctx.headers` that `headerKeys` lists. */
   headers?: Record<string, string | number | boolean>;
   /**
    * The values from the original request's `ctx.meta` whose keys are listed in the option `metaKeys`. They are sent as

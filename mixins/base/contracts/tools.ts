@@ -1,6 +1,6 @@
 /** The types of the helpers that a service's actions, handlers and jobs receive. */
 
-import type { CallingOptions } from "moleculer";
+import type { CallingOptions, Service } from "moleculer";
 import type { ActionName, DepsOf, ParamsOf, ResultOf } from "./contract.ts";
 import type { Registry } from "./registry.ts";
 
@@ -30,4 +30,9 @@ export interface Tools<O extends string> {
   readonly logger: Logger;
   /** The dependencies that the service has declared in `deps`. */
   readonly deps: DepsOf<O>;
+}
+
+/** The helpers of a service together with the service, from which those of each handler and job are made. */
+export interface ServiceTools<O extends string> extends Tools<O> {
+  readonly self: Service;
 }

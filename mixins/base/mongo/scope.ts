@@ -19,6 +19,8 @@ export interface Scope {
    * The action itself is never part of the transaction, so that local actions behave like remote ones.
    */
   readonly caller?: CallbackRun | undefined;
+  /** The `BackgroundRun` of the current event handler or job. An action that it calls doesn't inherit it. */
+  readonly background?: object | undefined;
 }
 
 const EMPTY_SCOPE: Scope = {};

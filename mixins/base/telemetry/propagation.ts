@@ -1,10 +1,11 @@
 /**
  * Passes a request's context on to the event handlers and jobs that it causes: its request id, its trace, and selected
- * keys of its `ctx.meta`.
+ * keys of its `ctx.meta` and `ctx.headers`.
  */
 
+import { pickCustomHeaders } from "../amqp/custom-headers.ts";
 import type { EventMeta } from "../amqp/envelope.ts";
-import type { Call } from "../contracts/tools.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
 import { getField } from "../util/values/get-field.ts";
 import { rejectLossyValues } from "../util/values/lossy-values.ts";
 
@@ -56,16 +57,35 @@ export function pickContext(
 }
 
 /**
+ * Returns the headers with the given names, or undefined if none of them is set.
+ * @throws SetupError if a value can't travel as an AMQP header
+ */
+export function pickHeaders(
+  headers: unknown,
+  names: readonly string[],
+): EventMeta["headers"] {
+  if (!headers || names.length === 0) return undefined;
+  const picked = Object.fromEntries(names.map((name) => [name, getField(headers, name)]));
+  return pickCustomHeaders(picked, (name, problem) => {
+    throw new SetupError(
+      `ctx.headers.${name} ${problem}`,
+      "change it, or remove it from headerKeys",
+    );
+  });
+}
+
+/**
  * Returns the metadata for the events and jobs that a service creates while it handles this event. They inherit its
- * correlation id, trace and context.
+ * correlation id, trace, context and selected headers.
  */
 export function deriveEventMeta(
   { eventId, meta }: { eventId: string | null; meta: EventMeta },
   service: string,
-  metaKeys: readonly string[],
+  { metaKeys, headerKeys }: Record<"metaKeys" | "headerKeys", readonly string[]>,
 ): EventMeta {
   const { correlationId, traceparent, parentSpan } = meta;
   const context = pickContext(meta.context, metaKeys);
+  const headers = pickHeaders(meta.headers, headerKeys);
   return {
     ...(eventId && { causationId: eventId }),
     actorId: `system:${service}`,
@@ -73,27 +93,6 @@ export function deriveEventMeta(
     ...(traceparent && { traceparent }),
     ...(parentSpan && { parentSpan }),
     ...(context && { context }),
+    ...(headers && { headers }),
   };
 }
-
-/**
- * Wraps `call` so that the called actions get the correlation id, trace and context of the causing request. Options
- * that the caller passes take precedence.
- */
-export const continueRequest =
-  (call: Call, cause: EventMeta, metaKeys: readonly string[]): Call =>
-  (action, params, options = {}) => {
-    const { correlationId, traceparent, parentSpan, context } = cause;
-    const continuesRequest = !options.requestID && !options.parentCtx;
-    return call(action, params, {
-      ...(continuesRequest && correlationId && { requestID: correlationId }),
-      ...(continuesRequest && parentSpan && { parentSpan }),
-      ...options,
-      meta: {
-        ...pickContext(context, metaKeys),
-        ...(continuesRequest && correlationId && { correlationId }),
-        ...(continuesRequest && traceparent && { traceparent }),
-        ...options.meta,
-      },
-    } as typeof options);
-  };

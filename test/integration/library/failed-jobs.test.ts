@@ -2,6 +2,7 @@
  * Tests permanently failed jobs and their retry, the `onDeadLetter` compensation, and that slow jobs block only their
  * own type.
  */
+
 import { once } from "node:events";
 import { describe, expect, it, jest } from "@jest/globals";
 import Type from "typebox";
@@ -16,6 +17,7 @@ import { DeadLetterOperations } from "../../../mixins/dead-letters/operations.ts
 import { FAILED_JOBS } from "../../../mixins/jobs/failed-jobs.ts";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
+import { toolsFor } from "../../support/tools.ts";
 import { libraryGround, waitForDeadLetter } from "./ground.ts";
 
 const THIS_FILE_LOCATION = /^test\/integration\/library\/failed-jobs\.test\.ts:\d+:\d+$/;
@@ -252,7 +254,7 @@ it("stopping the runner aborts a long job's signal without using up an attempt",
   const runner = new JobRunner({
     service: "orders",
     backbone: broker.backbone,
-    tools: { logger: broker.logger },
+    tools: toolsFor(broker, broker.logger),
     drainMs: 10,
   });
   await runner

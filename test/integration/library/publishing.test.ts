@@ -64,7 +64,12 @@ it("an event's request id, trace, meta and headers survive retries and a replay,
       },
     ],
     { metaKeys: ["tenant", "locale"] },
-    { tracing: { enabled: true } },
+    {
+      tracing: {
+        enabled: true,
+        exporter: { type: "Event", options: { interval: 3_600 } },
+      },
+    },
   );
   const headers = { "x-region": "Süd", weight: 1.5, express: false };
   const tenant = { id: "elm" };
@@ -80,8 +85,16 @@ it("an event's request id, trace, meta and headers survive retries and a replay,
   expect(calls.length).toBeGreaterThanOrEqual(2);
   expect(seen.length).toBeGreaterThanOrEqual(5);
   expect(seen).toEqual(seen.map(() => headers));
+  // The parent of each call is the span of its handler or job, whose parent is the span of the request.
+  const parents = new Map(
+    broker.tracer.exporter[0].queue.map(({ id, parentID }) => [id, parentID]),
+  );
   expect(
-    [calls[0], calls.at(-1)].map((ctx) => [ctx.requestID, ctx.parentID, ctx.meta]),
+    [calls[0], calls.at(-1)].map((ctx) => [
+      ctx.requestID,
+      parents.get(ctx.parentID),
+      ctx.meta,
+    ]),
   ).toEqual([
     ["r-1", spanId, { correlationId: "r-1", tenant, shelf: 4 }],
     ["r-1", spanId, { correlationId: "r-1", tenant }],

@@ -3,7 +3,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS } from "#backbone/operations";
-import { createCall } from "#backbone/support";
 import { createWorld } from "#harness/cluster";
 import { waitFor } from "#harness/waits";
 import { loadFirm } from "#shared/firm";
@@ -26,6 +25,7 @@ import {
 } from "../../../services/notifications/repository.ts";
 import { findJobs } from "../../support/find-jobs.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+import { toolsFor } from "../../support/tools.ts";
 
 const BEFORE = new Date("2030-03-01T17:59:00Z");
 const AFTER = new Date("2030-03-01T18:01:00Z");
@@ -89,7 +89,7 @@ describe("e-mail digest", () => {
       pushKey: "",
       pushHosts: [],
     };
-    const tools = { call: createCall(broker), registry: backbone.registry, logger, deps };
+    const tools = { ...toolsFor(broker, logger), deps };
     const runner = new JobRunner<"notifications">({
       service: "notifications",
       backbone,
