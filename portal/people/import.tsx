@@ -30,6 +30,14 @@ function PersonQuestion({ code, values }: Question): VNode {
   const toChoice = (answer: string, label: string) =>
     [`${personId}:${answer}`, label] as const;
   const name = `answer/${personId}`;
+  if (code === "PERSON_MAY_HAVE_LEFT")
+    return (
+      <RadioQuestion
+        name={name}
+        question={importing.mayHaveLeft(words)}
+        choices={[toChoice("left", importing.hasLeft), toChoice("new", importing.isNew)]}
+      />
+    );
   if (code === "TENANT_NOW_OWNER")
     return (
       <RadioQuestion

@@ -245,13 +245,22 @@ function ContactButtons({
         class="btn-sm"
         title={person.status === "invited" ? t.withdrawAndRemove : common.remove}
         kind="danger"
-        onSubmit={() => api.delete("/contacts/{id}", { path })}
+        onSubmit={({ has }) =>
+          api.delete("/contacts/{id}", { path, query: { erase: has("erase") } })
+        }
       >
-        <p>
-          {(person.loginDeletedAt && installed.billing ? t.eraseHelp : t.removeHelp)({
-            name: getOccupantName(person),
-          })}
-        </p>
+        {person.to && !person.loginDeletedAt ? (
+          <>
+            <p>{t.removeLeaverHelp({ name: getOccupantName(person) })}</p>
+            <CheckField name="erase" label={t.eraseDetails} />
+          </>
+        ) : (
+          <p>
+            {(person.loginDeletedAt && installed.billing ? t.eraseHelp : t.removeHelp)({
+              name: getOccupantName(person),
+            })}
+          </p>
+        )}
       </DialogButton>
     </div>
   );

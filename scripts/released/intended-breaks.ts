@@ -3,7 +3,17 @@
  * in the changelog, which has its upgrade step. Each value has the lines that the comparison of interfaces prints for
  * the change, and is empty if only behaviour has changed.
  */
-export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {};
+export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
+  "An import asks about a row that may be an erased stay": [
+    "route POST /api/v1/buildings/{id}/import: takes /query answers",
+    "route POST /api/v1/buildings/{id}/contacts: takes /query answers",
+    "action residency.importHouse: takes /answers",
+    "action residency.importContacts: takes /answers",
+  ].map(
+    (place) =>
+      `${place}: pattern changed from "^([0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}:(sold|joint|bought|left)(,|$))+$" to "^([0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}:(sold|joint|bought|left|new)(,|$))+$"`,
+  ),
+};
 
 /** Returns the lines of a comparison that belong to no intended break. */
 export function omitIntendedBreaks(

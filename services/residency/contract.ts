@@ -52,6 +52,13 @@ const OfferSchema = Type.Object({
 
 const byIdWithReason = { id: Id, reason: Reason };
 
+const listedDetails = {
+  name: nullable(Type.String()),
+  email: nullable(Type.String()),
+  phone: nullable(Type.String()),
+  formerNames: Type.Optional(Type.Array(Type.String())),
+};
+
 export const residency = defineContract({
   service: "residency",
   summary: "Buildings, units and their residents.",
@@ -209,14 +216,19 @@ export const residency = defineContract({
       residencies: Type.Array(ResidencySchema),
       contacts: Type.Array(ContactSchema),
       formerContacts: Type.Optional(
+        Type.Array(Type.Object({ residencyId: Id, ...listedDetails }), {
+          description: "How the person was listed when each residency ended.",
+        }),
+      ),
+      formerStays: Type.Optional(
         Type.Array(
           Type.Object({
-            residencyId: Id,
-            name: nullable(Type.String()),
-            email: nullable(Type.String()),
-            phone: nullable(Type.String()),
+            unitId: Id,
+            ...listedDetails,
+            relation: RelationSchema,
+            ...stayParams,
           }),
-          { description: "How the person was listed when each residency ended." },
+          { description: "The stays of the person's deleted contacts." },
         ),
       ),
     }),

@@ -175,10 +175,12 @@ export interface ResidencyDoc extends ResourceDoc {
   /** Set if the retirement of the unit or building has ended the residency. Earlier releases did not set it. */
   isVacated?: true;
   /**
-   * The details of the contact that was deleted when the residency ended. An import recognises the person's old row by
-   * them, which may differ from the account. They are erased with the account.
+   * The details of the person's contact, which was deleted, at the latest when the residency ended. An import
+   * recognises the person's old row by them, which may differ from the account. They are erased with the account.
    */
-  listedAs?: Record<"name" | "email" | "phone", string | null>;
+  listedAs?: Record<"name" | "email" | "phone", string | null> & {
+    formerNames?: string[];
+  };
   actorId: string;
 }
 

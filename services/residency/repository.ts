@@ -6,6 +6,7 @@ import { type Actor, isManagerOf } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
 import { type ContactDoc, contactKey, VOUCHED_FILTER } from "./contacts/contacts.ts";
 import { findReplacedPerson } from "./contacts/correct-contact.ts";
+import { formerStays, keepFormerStays } from "./contacts/former-stays.ts";
 import { ensureDocumentIndexes } from "./documents/store.ts";
 import {
   AlreadyClaimedError,
@@ -80,6 +81,10 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { "invitation.sentBy": 1 }, sparse: true },
     ]),
     removedContacts(db).createIndex({ buildingId: 1 }),
+    formerStays(db).createIndexes([
+      { key: { buildingId: 1, unitId: 1 } },
+      { key: { email: 1 } },
+    ]),
     makeIndexes(retirementSnapshots(db), [
       { key: { "contacts.userId": 1 } },
       { key: { "contacts.email": 1 } },
@@ -303,15 +308,23 @@ export async function deleteLinkedContacts(
   if (!contact) return;
   await contacts(tx).deleteMany({ unitId, userId });
   const { _id: _, invitation, ...entry } = contact;
-  const { name = null, email, phone = null, createdAt } = entry;
+  const { email, createdAt } = entry;
   const replacedAt = findReplacedPerson(contact)?.replacedAt ?? createdAt;
   // A seller can have joined as the buyer, if the contact has kept her address. The buyer then stays listed without it.
   if (status === "revoked" && email && createdAt < replacedAt)
     return addContactOnce(tx, { ...entry, userId: null, email: null, phone: null });
-  await residencies(tx).updateOne(
-    { _id },
-    { $set: { listedAs: { name, email, phone } } },
-  );
+  await keepListedAs(tx, { _id }, contact);
+  await keepFormerStays(tx, [contact]);
+}
+
+/** Copies the details of a contact that is being deleted to the person's residency. */
+export async function keepListedAs(
+  tx: Tx<"residency">,
+  filter: Filter<ResidencyDoc>,
+  { name = null, email, phone = null, formerNames }: ContactDoc,
+): Promise<void> {
+  const listedAs = { name, email, phone, ...(formerNames && { formerNames }) };
+  await residencies(tx).updateOne(filter, { $set: { listedAs } });
 }
 
 /**

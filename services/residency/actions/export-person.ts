@@ -1,6 +1,7 @@
 import { implement } from "#shared/domain/implement";
 import { loadPlaceNames } from "../buildings/place-names.ts";
 import { type ContactDoc, viewContact } from "../contacts/contacts.ts";
+import { formerStays } from "../contacts/former-stays.ts";
 import { viewResidency } from "../model.ts";
 import { contacts, residencies, retirementSnapshots } from "../repository.ts";
 
@@ -44,6 +45,7 @@ export const exportPerson = implement(
       formerContacts: userResidencies.flatMap(({ _id: residencyId, listedAs }) =>
         listedAs ? { residencyId, ...listedAs } : [],
       ),
+      formerStays: email === null ? [] : await formerStays(db).find({ email }).toArray(),
     };
   },
 );

@@ -119,12 +119,12 @@ const importOptions = {
   isSamePerson,
   answers: Type.Optional(
     patterned(
-      `^(${UUID}:(sold|joint|bought|left)(,|$))+$`,
-      "must be pairs of a person's id and sold, joint, bought or left",
+      `^(${UUID}:(sold|joint|bought|left|new)(,|$))+$`,
+      "must be pairs of a person's id and sold, joint, bought, left or new",
       {
         maxLength: 8_000,
         description:
-          "The answers to the import's questions, as `personId:answer` pairs with commas between them. `OWNER_OMITTED` takes `sold` or `joint`, and `TENANT_NOW_OWNER` takes `bought` or `left`.",
+          "The answers to the import's questions, as `personId:answer` pairs with commas between them. `OWNER_OMITTED` takes `sold` or `joint`, `TENANT_NOW_OWNER` takes `bought` or `left`, and `PERSON_MAY_HAVE_LEFT` takes `left` or `new`.",
         examples: ["0193a1f0-5d1c-7000-8000-000000000001:sold"],
       },
     ),
@@ -354,7 +354,15 @@ export const contactActions = {
     summary:
       "Remove a person and their invitation from the contact list. Residents who have moved in are not affected",
     access: "manager",
-    params: byId,
+    params: {
+      ...byId,
+      erase: Type.Optional(
+        Type.Boolean({
+          description:
+            "Keep no name, e-mail address or phone number by which an import recognises a person who has a last day.",
+        }),
+      ),
+    },
     rest: { method: "DELETE", path: "/contacts/{id}", status: 204 },
   }),
   mergeContact: action({

@@ -16,6 +16,7 @@ import {
 } from "../repository.ts";
 import { type Account, findMatchingContact } from "../residencies/occupants.ts";
 import type { ContactDoc } from "./contacts.ts";
+import { eraseFormerStays, keepErasedStays } from "./former-stays.ts";
 import { buildPayerRecord, isCurrentPayer, toPayerRecord } from "./payer-records.ts";
 
 type ResidencyTx = Tx<"residency">;
@@ -92,6 +93,7 @@ export async function eraseDeletedUser(
     }
     if (isCurrentPayer(residency))
       await savePayerRecord(tx, buildPayerRecord(residency, contact, account, tx.now));
+    else if (contact) await keepErasedStays(tx, contact);
     if (residency.live !== undefined) await endResidency(tx, residency);
   }
   await contacts(tx).deleteMany({ userId });
@@ -123,7 +125,9 @@ export async function eraseAddress(tx: ResidencyTx, email: string): Promise<void
   for (const contact of contactDocs) {
     const payerContact = toPayerRecord(contact, tx.now);
     if (payerContact) await savePayerRecord(tx, payerContact);
+    else await keepErasedStays(tx, contact);
   }
+  await eraseFormerStays(tx, { email });
 }
 
 /**

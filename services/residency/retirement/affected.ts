@@ -6,6 +6,7 @@
 import type { Call, Tx } from "#backbone";
 import { typedKeys } from "#backbone/basics";
 import { type Actor, isKey } from "#shared/actor";
+import { keepFormerStays } from "../contacts/former-stays.ts";
 import { RetirementUnconfirmedError } from "../errors.ts";
 import { publishContactListUpdated } from "../events.ts";
 import { codes, contacts, residencies } from "../repository.ts";
@@ -121,6 +122,9 @@ export async function vacateUnits(
     );
   await codes(tx).updateMany(buildUsableCodesFilter(where, tx.now), {
     $set: { revokedAt: tx.now },
+  });
+  await keepFormerStays(tx, await contacts(tx).find(where).toArray(), {
+    isVacated: true,
   });
   const { deletedCount } = await contacts(tx).deleteMany(where);
   publishContactListUpdated(tx, buildingId, actorId, { removed: deletedCount });

@@ -1,6 +1,12 @@
 /** Restores a unit's residents and contacts when its retirement is undone. */
 import type { Tx } from "#backbone";
-import { type ContactDoc, contactKey, toStay } from "../contacts/contacts.ts";
+import {
+  type ContactDoc,
+  contactKey,
+  listRecordIds,
+  toStay,
+} from "../contacts/contacts.ts";
+import { formerStays } from "../contacts/former-stays.ts";
 import { publishContactListUpdated } from "../events.ts";
 import type { UnitDoc } from "../model.ts";
 import {
@@ -77,6 +83,9 @@ export async function restorePeople(
     }),
   );
   if (restoredContacts.length > 0) await contacts(tx).insertMany(restoredContacts);
+  await formerStays(tx).deleteMany({
+    _id: { $in: restoredContacts.flatMap(listRecordIds) },
+  });
   publishContactListUpdated(tx, buildingId, actorId, { added: restoredContacts.length });
 }
 

@@ -29,6 +29,7 @@ import {
 } from "../repository.ts";
 import { applyLastDay, changeStay } from "../residencies/change-stay.ts";
 import { loadAccounts } from "../residencies/claimants.ts";
+import { loadFormerPeople } from "../residencies/former-people.ts";
 import { JOINED_STATUS_FILTER } from "../residencies/view-person.ts";
 import { dismissQuestion } from "../sales/questions.ts";
 import type {
@@ -40,7 +41,6 @@ import type {
 } from "./import-plan.ts";
 import type { PlanOptions } from "./list-plan.ts";
 import type { StayPlan } from "./list-stays.ts";
-import { loadFormerPeople } from "./load-former-people.ts";
 
 const planInWorker = inWorker<typeof planImport>(
   new URL("./import-plan.ts", import.meta.url),
@@ -130,7 +130,9 @@ async function loadPackedBuilding(
     buildingId,
     timeZone,
     units: await packList(units),
-    former: await packList(await loadFormerPeople(tx, building, units, accounts)),
+    former: await packList(
+      await loadFormerPeople(tx, { building, units, accounts }, tx.now),
+    ),
     people: await packList(await loadAll<ContactDoc>(CONTACTS)),
     joined: await packList(
       joinedResidencies.map((residency) => ({

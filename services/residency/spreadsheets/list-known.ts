@@ -16,6 +16,11 @@ export interface KnownPerson extends Stay {
   email: string | null;
   phone: string | null;
   relation: Relation;
+  formerNames: string[];
+  /** True if the person's details were erased, so that a row may be theirs although no name or address matches. */
+  isErased: boolean;
+  /** True if the person's contact has been deleted. */
+  isDeleted?: boolean;
   contact?: ContactDoc;
   /** The id of the person's residency, unless it has ended. */
   residencyId?: string;
@@ -41,7 +46,7 @@ export interface AnswerOptions {
 
 export const toKnownPerson = (
   id: string,
-  fields: Occupant["row"] & { unitId: string },
+  fields: Occupant["row"] & Pick<ContactDoc, "unitId" | "formerNames" | "formerLogin">,
 ): KnownPerson => ({
   id,
   unitId: fields.unitId,
@@ -49,6 +54,8 @@ export const toKnownPerson = (
   email: fields.email ?? null,
   phone: fields.phone ?? null,
   relation: fields.relation ?? "tenant",
+  formerNames: fields.formerNames ?? [],
+  isErased: !!fields.formerLogin || !(fields.name || fields.email),
   from: fields.from ?? null,
   to: fields.to ?? null,
 });
@@ -67,6 +74,7 @@ export function listKnownPeople({ units, people, joined }: BuildingState): Known
       accounts,
     ).map(({ entry, residency, row }) => ({
       ...toKnownPerson(residency?._id ?? entry?.id ?? "", {
+        ...entry,
         unitId,
         ...row,
         email: entry?.email ?? row.email,
@@ -92,31 +100,38 @@ export const listPredecessors = ({
     }),
   );
 
-type Field = "name" | "email" | "phone" | "stay";
+type Field = "name" | "formerName" | "email" | "phone" | "erased";
 
 function buildKey(unitId: string, field: Field, person: RowPerson): string | undefined {
-  const { name, relation, from } = person;
-  if (field === "stay") return `${unitId}/${relation ?? "tenant"}/${from ?? ""}`;
-  if (field === "name")
-    return name ? contactKey({ unitId, email: null, name }) : undefined;
+  const { name, relation } = person;
+  if (field === "erased") return `${field}/${unitId}/${relation ?? "tenant"}`;
+  if (field === "name" || field === "formerName")
+    return name ? `${field}/${contactKey({ unitId, email: null, name })}` : undefined;
   return person[field] ? `${unitId}/${person[field]}` : undefined;
 }
 
 /**
- * Returns a function that finds the person in a unit who has a row's name, e-mail address or phone number. Somebody
- * with neither a name nor an address is found by their `stay`: the relation and the first day. Of several people, it
- * finds the one who leaves last.
+ * Returns a function that finds the person in a unit who has a row's name, e-mail address or phone number, or who had
+ * that name before a correction. `erased` finds a person with the row's relation whose details were erased. Of several
+ * people, it finds the one who leaves last.
  */
 export function indexPeople(people: readonly KnownPerson[]) {
   const byKey = new Map<string | undefined, KnownPerson>();
   for (const person of people.toSorted((a, b) =>
     (a.to ?? "9").localeCompare(b.to ?? "9"),
   )) {
-    const fields: Field[] =
-      person.name || person.email ? ["name", "email", "phone"] : ["stay"];
-    for (const field of fields) byKey.set(buildKey(person.unitId, field, person), person);
+    const { unitId, formerNames, isErased } = person;
+    for (const field of ["name", "email", "phone"] as const)
+      byKey.set(buildKey(unitId, field, person), person);
+    for (const name of formerNames)
+      byKey.set(buildKey(unitId, "formerName", { name }), person);
+    if (isErased) byKey.set(buildKey(unitId, "erased", person), person);
   }
   byKey.delete(undefined);
   return (unitId: string, field: Field, person: RowPerson): KnownPerson | undefined =>
     byKey.get(buildKey(unitId, field, person));
 }
+
+/** Returns whether the person is known only by a contact, whose last day has passed. */
+export const hasLeft = ({ to, residencyId }: KnownPerson, today: string): boolean =>
+  !residencyId && to !== null && to < today;

@@ -3,14 +3,17 @@
  * who has left, and a successor must not get the previous person's e-mail address or phone number.
  */
 
+import { v5 } from "uuid";
 import type { FieldError } from "#backbone/basics";
 import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
 import type { LeftOut } from "#shared/tables/schemas";
 import { nameKey } from "#shared/text/name-key";
+import { contactKey } from "../contacts/contact-key.ts";
 import { mayBeNewPerson } from "../contacts/correct-contact.ts";
 import {
   type AnswerOptions,
   type BuildingState,
+  hasLeft,
   indexPeople,
   type KnownPerson,
   listPredecessors,
@@ -36,6 +39,13 @@ const INHERITED_DETAIL = createFinding(
   "was the previous person's, so it is not imported. If both share it, enter it on the contact",
 );
 
+const buildLeftFinding = (values: { name: string; lastDay: string }): Finding =>
+  createFinding(
+    "PERSON_LEFT",
+    `is left out, because ${values.name} moved out on ${values.lastDay}. For a return, give the row a later first day, or add the person by hand`,
+    values,
+  );
+
 const hasOtherName = ({ name }: KnownPerson, person: RowPerson): boolean =>
   !!name && !!person.name && nameKey(name) !== nameKey(person.name);
 
@@ -59,11 +69,10 @@ export class SuccessionChecker {
   ) {
     this.#options = options;
     this.#notes = notes;
-    const hasLeft = ({ to, residencyId }: KnownPerson): boolean =>
-      !residencyId && to !== null && to < options.today;
+    const isGone = (known: KnownPerson): boolean => hasLeft(known, options.today);
     const gonePeople = [...building.former, ...building.people.flatMap(listPredecessors)];
-    this.#findPresent = indexPeople(knownPeople.filter((known) => !hasLeft(known)));
-    this.#findFormer = indexPeople([...gonePeople, ...knownPeople.filter(hasLeft)]);
+    this.#findPresent = indexPeople(knownPeople.filter((known) => !isGone(known)));
+    this.#findFormer = indexPeople([...gonePeople, ...knownPeople.filter(isGone)]);
     this.#findLeaver = indexPeople([
       ...gonePeople,
       ...knownPeople.filter(({ id, to }) => to || options.answers.get(id) === "sold"),
@@ -74,20 +83,56 @@ export class SuccessionChecker {
   check(row: ImportRow, unitId: string, person: RowPerson): CheckedRow | undefined {
     const { current, former } = this.#match(unitId, person);
     const match = current ?? former;
+    const reason = !match && this.#checkNewcomer(row, unitId, person);
+    if (reason) return this.#leaveOut(row, reason);
     if (!former || beginsAfter(person, former))
       return this.#checkSuccessor(row, unitId, { person, match });
-    // A row may correct the contact of somebody who has left, as long as its own last day has passed.
-    if (former.contact && person.to && person.to < this.#options.today)
-      return { person, match };
+    if (this.#keepsMoveOut(person, former)) return { person, match };
     const name = former.name ?? person.name ?? person.email ?? "";
     const values = { name, lastDay: former.to ?? "" };
     const isNowOwner = person.relation === "owner" && former.relation !== "owner";
     if (!current && isNowOwner && this.#mayHaveBought(row, former.id, values))
       return { person: { to: null, ...person }, match };
-    const message = `is left out, because ${name} moved out on ${former.to}. For a return, give the row a later first day, or add the person by hand`;
-    this.#notes.leftOut.push(
-      toLeftOut(row.place, createFinding("PERSON_LEFT", message, values)),
-    );
+    return this.#leaveOut(row, buildLeftFinding(values));
+  }
+
+  /**
+   * Returns whether a row about somebody with a last day can't bring them back. It may correct the contact of somebody
+   * who has left, or enter again a deleted contact whose last day is still ahead.
+   */
+  #keepsMoveOut(person: RowPerson, former: KnownPerson): boolean {
+    const { today } = this.#options;
+    if (!person.to || !former.to) return false;
+    if (former.isDeleted) return former.to >= today && person.to <= former.to;
+    const findsContact =
+      !hasOtherName(former, person) || (!!person.email && person.email === former.email);
+    return !!former.contact && findsContact && person.to < today;
+  }
+
+  /** Returns why a row that has nobody's name or address is left out, and asks if it may be a stay that was erased. */
+  #checkNewcomer(row: ImportRow, unitId: string, person: RowPerson): Finding | undefined {
+    const name = person.name ?? person.email ?? "";
+    const renamed = this.#findPresent(unitId, "formerName", person);
+    if (renamed && !mayBeNewPerson(renamed, person))
+      return createFinding(
+        "NAME_CORRECTED",
+        `is left out, because ${name} is now listed as ${renamed.name}. Correct the name in the file, or add the person by hand`,
+        { formerName: name, name: renamed.name ?? "" },
+      );
+    const erased = this.#findFormer(unitId, "erased", person);
+    if (!erased || beginsAfter(person, erased) || this.#keepsMoveOut(person, erased))
+      return undefined;
+    // Several rows may be the same stay, so the id stands for the row's person. It is not stored.
+    const personId = v5(contactKey({ email: null, ...person, unitId }), v5.URL);
+    const values = { name, lastDay: erased.to ?? "" };
+    const answer = this.#options.answers.get(personId);
+    if (answer === "left") return buildLeftFinding(values);
+    const message = `may be the person who moved out on ${erased.to}, and whose details were erased. Answer ${personId}:left or ${personId}:new`;
+    if (answer !== "new")
+      this.#ask(
+        row,
+        createFinding("PERSON_MAY_HAVE_LEFT", message, { ...values, personId }),
+      );
     return undefined;
   }
 
@@ -106,7 +151,7 @@ export class SuccessionChecker {
         former:
           former ??
           this.#findFormer(unitId, "email", person) ??
-          this.#findFormer(unitId, "stay", person),
+          this.#findFormer(unitId, "formerName", person),
       };
     if (former && current.contact && hasOtherName(current, person)) return { former };
     return former && person.from && beginsAfter(current, former)
@@ -174,6 +219,10 @@ export class SuccessionChecker {
         field === "email" || (person.from ?? match?.from ?? "") > (leaver.from ?? "")
       );
     });
+  }
+
+  #leaveOut(row: ImportRow, reason: Finding): undefined {
+    this.#notes.leftOut.push(toLeftOut(row.place, reason));
   }
 
   #ask(row: ImportRow, question: Finding): void {

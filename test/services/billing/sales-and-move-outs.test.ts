@@ -53,6 +53,12 @@ const moveOut = ({ residencyId, contactId }, day = "2025-03-31") =>
     ? records("endResidency", { id: residencyId, on: day })
     : records("updateContact", { id: contactId, to: day });
 
+const readKept = async (unitId) =>
+  JSON.stringify([
+    await residency.db.collection("former_stays").find({ unitId }).toArray(),
+    await residency.db.collection("residencies").find({ unitId }).toArray(),
+  ]);
+
 describe.each([
   ["is only listed", false],
   ["has joined", true],
@@ -117,6 +123,63 @@ describe.each([
     expect((await house.claim()).status).toBe("pending");
   });
 
+  it("is left out under the name that was corrected before they moved out", async () => {
+    const house = await openWith(TOM, hasJoined);
+    const rows = [{ ...TOM, email: "" }];
+    await records("updateContact", { id: house.contactId, name: "Thomas" });
+    billing.users.set(house.userId, { displayName: "T.", email: null });
+    expect((await house.send(rows)).leftOut).toMatchObject([{ code: "NAME_CORRECTED" }]);
+    await moveOut(house);
+    for (const to of ["", "2025-03-31"])
+      expect(await house.send([{ ...rows[0], to }])).toMatchObject({
+        people: { added: 0 },
+        leftOut: [{ code: "PERSON_LEFT", values: { name: "Thomas" } }],
+      });
+  });
+
+  it("is left out after moving out, although their contact is deleted", async () => {
+    const house = await openWith(TOM, hasJoined);
+    if (!hasJoined) await moveOut(house);
+    await records("deleteContact", { id: house.contactId });
+    billing.users.set(house.userId, { displayName: "T.", email: null });
+    if (hasJoined) await moveOut(house);
+    expect((await house.send([TOM])).leftOut).toMatchObject([{ code: "PERSON_LEFT" }]);
+    expect((await house.send([{ ...TOM, from: "2025-04-01" }])).people.added).toBe(1);
+  });
+
+  it("is asked about after their account is deleted, row by row, unless the row begins later", async () => {
+    const house = await openWith(TOM, hasJoined);
+    const { userId, unitId } = house;
+    await moveOut(house);
+    if (!hasJoined) await records("deleteContact", { id: house.contactId });
+    const exported = await residency.call("residency.exportPerson", { userId });
+    expect([...exported.formerContacts, ...exported.formerStays]).toContainEqual(
+      expect.objectContaining({ name: "Tom", email: TOM.email }),
+    );
+    billing.users.delete(userId);
+    const account = { userId, displayName: "Tom" };
+    await residency.call("residency.forgetAddress", { email: TOM.email, account });
+    expect(await readKept(unitId)).not.toMatch(/tom/i);
+    const rows = [
+      TOM,
+      { unit: "1", name: "Nina" },
+      { unit: "1", name: "Lea", from: "2025-04-01" },
+      { unit: "1", name: "Olga", relation: "owner" },
+    ];
+    const { warnings } = await house.send(rows, { dryRun: true });
+    expect(warnings).toMatchObject(
+      ["Tom", "Nina"].map((name) => ({
+        code: "PERSON_MAY_HAVE_LEFT",
+        values: { name, lastDay: "2025-03-31" },
+      })),
+    );
+    const [tom, nina] = warnings.map(({ values }) => values.personId);
+    expect(await house.send(rows, { answers: `${tom}:left,${nina}:new` })).toMatchObject({
+      addedPeople: [{ name: "Nina" }, { name: "Lea" }, { name: "Olga" }],
+      leftOut: [{ code: "PERSON_LEFT" }],
+    });
+  });
+
   it("returns with a first day after their last day, and keeps the earlier stay", async () => {
     const house = await openWith(TOM, hasJoined);
     await house.charge("2025-03");
@@ -178,11 +241,59 @@ describe("importing the same file again", () => {
     expect(await exportContacts()).toEqual([]);
   });
 
-  it("does not add a former tenant who has deleted their account", async () => {
-    const house = await openWith(TOM, true);
+  it.each([
+    ["without a last day", "", "", 1],
+    ["whose lease ends later", `${nextYear}-06-30`, `${nextYear}-06-30`, 1],
+    ["whose coming move-out the file lacks", `${nextYear}-06-30`, "", 0],
+  ])(
+    "adds a deleted contact only if no move-out is undone: one %s",
+    async (_, stored, to, added) => {
+      const house = await openWith({ ...TOM, to: stored });
+      await records("deleteContact", { id: house.contactId });
+      expect((await house.send([{ ...TOM, to }])).people.added).toBe(added);
+    },
+  );
+
+  it("asks about a former tenant whose details a manager has erased, also after deleting the contact", async () => {
+    const house = await openWith(TOM);
     await moveOut(house);
-    billing.users.delete(house.userId);
-    expect((await house.send([TOM])).leftOut).toMatchObject([{ code: "PERSON_LEFT" }]);
+    await records("deleteContact", { id: house.contactId });
+    const { id } = await records("createContact", { id: house.unitId, name: "Tom" });
+    await records("deleteContact", { id, erase: true });
+    expect(await readKept(house.unitId)).not.toMatch(/tom/i);
+    await expect(house.send([TOM])).rejects.toMatchObject({
+      data: { errors: [{ code: "PERSON_MAY_HAVE_LEFT" }] },
+    });
+  });
+
+  it("does not add a seller whose buyer's contact is deleted", async () => {
+    const house = await openWith(SAM);
+    const { contactId: id } = house;
+    await records("updateContact", {
+      id,
+      name: "Bea",
+      from: BEA.from,
+      isSamePerson: false,
+    });
+    await records("deleteContact", { id });
+    expect(await house.send([SAM, BEA])).toMatchObject({
+      addedPeople: [{ name: "Bea" }],
+      leftOut: [{ code: "PERSON_LEFT" }],
+    });
+  });
+
+  it("refills a retired building only with the family members who had not left", async () => {
+    const house = await openWith({ ...TOM, relation: "tenant" });
+    const rows = ["Kim", "Lou"].map((name) => ({ unit: "1", name, relation: "family" }));
+    await house.send([
+      { ...rows[0], to: "2025-03-31" },
+      { ...rows[1], to: `${nextYear}-06-30` },
+    ]);
+    const { id } = house;
+    const { affected } = await records("previewBuildingRetirement", { id });
+    await records("retireBuilding", { id, affected });
+    await records("restoreBuilding", { id });
+    expect((await house.send(rows)).addedPeople).toMatchObject([{ name: "Lou" }]);
   });
 
   it("does not add a tenant whose stay was cancelled before it began", async () => {
