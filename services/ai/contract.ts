@@ -198,6 +198,7 @@ export const ai = defineContract({
       summary:
         "Ask a question about a building. The answer uses only what the caller may read, and names its sources",
       access: "user",
+      worksWhenRetired: true,
       params: { buildingId: Id, question: line(500) },
       result: Type.Object({
         found: Type.Boolean(),

@@ -1,7 +1,12 @@
 /** The contract of the billing service (its actions, events and schemas), assembled from the contracts of its folders. */
 
 import Type from "typebox";
-import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
+import {
+  type ActionsOf,
+  defineContract,
+  type EventsOf,
+  workingWhenRetired,
+} from "#shared/contract";
 import { exportPerson } from "#shared/fields";
 import { payerActions, payerConsumes, payerSchemas } from "./books/payers/contract.ts";
 import { metrics } from "./contract-metrics.ts";
@@ -138,7 +143,8 @@ export const billing = defineContract({
     ...billStateMachines,
     ...payoutStateMachines,
   },
-  actions: {
+  // The managers of a retired building finish its books, and its payers still pay.
+  actions: workingWhenRetired({
     ...paymentActions,
     ...opsActions,
     ...invoicingActions,
@@ -165,7 +171,7 @@ export const billing = defineContract({
       rejectedLinks: Type.Array(Type.Unknown()),
       payouts: Type.Array(Type.Unknown()),
     }),
-  },
+  }),
 });
 
 declare module "#shared/contract" {

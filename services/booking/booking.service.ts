@@ -17,6 +17,10 @@ import { expireEntryJob, offerJob } from "./waiting/offers.ts";
 
 export default domain(booking, {
   reads: BOOKINGS,
+  buildingSources: {
+    "/booking-series": { collection: BOOKINGS, idField: "seriesId" },
+    resourceId: { collection: "resources" },
+  },
   indexes: ensureIndexes,
   migrations: [setDefaults],
   deps: createDeps,

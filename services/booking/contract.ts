@@ -385,6 +385,7 @@ export const booking = defineContract({
     cancel: action({
       summary: "Cancel a booking; staff must give a reason",
       access: "user",
+      worksWhenRetired: true,
       params: { id: Id, reason: Type.Optional(Reason) },
       result: BookingSchema,
       rest: command("/bookings/{id}/cancel"),
@@ -425,6 +426,7 @@ export const booking = defineContract({
     reject: action({
       summary: "Reject a booking that waits for approval",
       access: "manager",
+      worksWhenRetired: true,
       params: { id: Id, reason: Reason },
       result: BookingSchema,
       rest: command("/bookings/{id}/reject"),

@@ -14,6 +14,9 @@ import { postTimerJob } from "./notices/post-timers.ts";
 import { ensureIndexes, FILES } from "./repository.ts";
 
 export default domain(community, {
+  buildingSources: {
+    "/moderation/cases": { collection: "cases" },
+  },
   indexes: ensureIndexes,
   migrations: [addSortKeys, lowercaseBlockIds, lowercaseRoleIds, eraseFlagNotes],
   async prepare({ database, clock }) {

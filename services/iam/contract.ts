@@ -292,6 +292,7 @@ export const iam = defineContract({
       summary:
         "Grant a role. manager, staff and provider apply to one building. The account's sessions end",
       access: "admin",
+      worksWhenRetired: ({ role }) => role === "manager",
       params: { id: Id, role: RoleSchema, buildingId: Type.Optional(Id) },
       result: UserSchema,
       rest: { method: "POST", path: "/users/{id}/roles" },
@@ -299,6 +300,7 @@ export const iam = defineContract({
     revokeRole: action({
       summary: "Revoke a role; the account's sessions end",
       access: "admin",
+      worksWhenRetired: true,
       params: { id: Id, role: RoleSchema, buildingId: Type.Optional(Id) },
       rest: {
         method: "DELETE",

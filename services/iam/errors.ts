@@ -134,10 +134,6 @@ export const DeputyPeriodError = invalid(
     `A deputy's time must end in the future, after its beginning, and last at most ${days} days.`,
   at("/to", "is too early or too late"),
 );
-export const RetiredWorkplaceError = conflict(
-  "WORKPLACE_RETIRED",
-  "This building is retired, so it has no staff, providers or invitations. An administrator can restore it.",
-);
 export const DeputyExistsError = conflict(
   "DEPUTY_EXISTS",
   "This person is already deputy in one of these buildings at that time. Change that entry instead.",

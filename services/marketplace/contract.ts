@@ -2,7 +2,12 @@
  * The contract of the marketplace service. It combines the actions and events of providers, listings, quotes and jobs.
  */
 import Type from "typebox";
-import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
+import {
+  type ActionsOf,
+  defineContract,
+  type EventsOf,
+  workingWhenRetired,
+} from "#shared/contract";
 import { exportPerson } from "#shared/fields";
 import { metrics } from "./contract-metrics.ts";
 import { DocumentSchema } from "./documents/schemas.ts";
@@ -69,9 +74,9 @@ export const marketplace = defineContract({
   },
   actions: {
     ...providerActions,
-    ...listingActions,
+    ...workingWhenRetired(listingActions),
     ...quoteActions,
-    ...jobActions,
+    ...workingWhenRetired(jobActions),
     ...opsActions,
     exportPerson: exportPerson({
       provider: Type.Union([ProviderSchema, Type.Null()]),

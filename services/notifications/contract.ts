@@ -168,6 +168,7 @@ export const notifications = defineContract({
     read: action({
       summary: "Mark a notification as read",
       access: "user",
+      worksWhenRetired: true,
       params: byId,
       result: NotificationSchema,
       rest: command("/notifications/{id}/read"),

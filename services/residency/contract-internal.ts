@@ -226,6 +226,13 @@ export const internalActions = {
       retiredIds: Type.Optional(Type.Array(Id)),
     }),
   }),
+  isRetired: action({
+    summary:
+      "Check whether one of these buildings, or the building of one of these units, is retired",
+    access: "internal",
+    params: { placeIds: Type.Array(Id) },
+    result: Type.Object({ isRetired: Type.Boolean() }),
+  }),
   addressOf: action({
     summary: "Return the name, address and time zone of a building",
     access: "internal",

@@ -192,6 +192,7 @@ export const residency = defineContract({
     rejectResidency: action({
       summary: "Reject a pending residency",
       access: "manager",
+      worksWhenRetired: true,
       params: byIdWithReason,
       result: ResidencySchema,
       rest: command("/residencies/{id}/reject"),
@@ -199,6 +200,7 @@ export const residency = defineContract({
     revokeResidency: action({
       summary: "Revoke a verified residency",
       access: "manager",
+      worksWhenRetired: true,
       params: byIdWithReason,
       result: ResidencySchema,
       rest: command("/residencies/{id}/revoke"),
@@ -207,6 +209,7 @@ export const residency = defineContract({
       summary:
         "End a residency, now or at the end of a given day, or withdraw a claim that is not decided yet",
       access: "user",
+      worksWhenRetired: true,
       params: { id: Id, on: Type.Optional(LastDay) },
       result: ResidencySchema,
       rest: command("/residencies/{id}/end"),

@@ -101,10 +101,6 @@ export const UnitRetiredError = conflict(
   "UNIT_RETIRED",
   "This unit is retired, so nobody can move in. A manager can restore it.",
 );
-export const BuildingRetiredError = conflict(
-  "BUILDING_RETIRED",
-  "This building is retired and read-only. An administrator can restore it.",
-);
 export const NotRetiredError = conflict(
   "NOT_RETIRED",
   (what: "unit" | "building") => `This ${what} is not retired.`,

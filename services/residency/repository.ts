@@ -10,7 +10,6 @@ import { formerStays, keepFormerStays } from "./contacts/former-stays.ts";
 import { ensureDocumentIndexes } from "./documents/store.ts";
 import {
   AlreadyClaimedError,
-  BuildingRetiredError,
   CodeInvalidError,
   UnitNameTakenError,
   UnitRetiredError,
@@ -141,8 +140,8 @@ export async function findUnit(db: Db, id: string): Promise<UnitDoc> {
 }
 
 /**
- * Loads a building that the actor manages and that is not retired.
- * @throws NotFoundError, BuildingRetiredError
+ * Loads a building that the actor manages.
+ * @throws NotFoundError
  */
 export async function findManagedBuilding(
   db: Db,
@@ -150,9 +149,7 @@ export async function findManagedBuilding(
   actor: Actor,
 ): Promise<BuildingDoc> {
   if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
-  const building = await findBuilding(db, id);
-  if (building.retiredAt) throw new BuildingRetiredError();
-  return building;
+  return findBuilding(db, id);
 }
 
 /**

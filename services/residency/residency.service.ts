@@ -15,13 +15,16 @@ import { ensureSearchWords } from "./migrations/search-words.ts";
 import { ensureShares } from "./migrations/shares.ts";
 import { ensureUnitNames } from "./migrations/unit-names.ts";
 import { ensureVerifiedAt } from "./migrations/verified-at.ts";
-import { ensureIndexes, RESIDENCIES } from "./repository.ts";
+import { CONTACTS, ensureIndexes, RESIDENCIES } from "./repository.ts";
 import { moveInJob, moveOutJob, remindJob } from "./residencies/timers.ts";
 import { endUnitJob } from "./retirement/last-day.ts";
 import { ensureUnitNameIndex } from "./units/unit-names.ts";
 
 export default domain(residency, {
   reads: RESIDENCIES,
+  buildingSources: {
+    "/contacts": { collection: CONTACTS, idField: "id" },
+  },
   async indexes(db) {
     await ensureIndexes(db);
     await ensureUnitNameIndex(db);

@@ -249,6 +249,7 @@ export const tickets = defineContract({
     deleteAttachment: action({
       summary: "Delete an attachment, for its author and staff",
       access: "user",
+      worksWhenRetired: true,
       params: { id: Id, attachmentId: Id },
       rest: {
         method: "DELETE",

@@ -37,6 +37,11 @@ import { ticketTimers } from "./timer-jobs.ts";
 
 export default domain(tickets, {
   reads: TICKETS,
+  buildingSources: {
+    "/common-areas": { collection: "areas" },
+    unitId: { collection: "areas" },
+    ids: { collection: TICKETS },
+  },
   async indexes(db) {
     await Promise.all([
       ensureIndexes(db),

@@ -64,6 +64,7 @@ export const seriesActions = {
   cancelSeries: action({
     summary: "Cancel the future bookings of a series; staff must give a reason",
     access: "user",
+    worksWhenRetired: true,
     params: { id: Id, reason: Type.Optional(text(500)) },
     result: SeriesSchema,
     rest: { method: "POST", path: "/booking-series/{id}/cancel" },

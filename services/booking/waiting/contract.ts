@@ -64,6 +64,7 @@ export const waitingActions = {
   leaveWaiting: action({
     summary: "Leave the waiting list; a time held for the caller goes to the next person",
     access: "user",
+    worksWhenRetired: true,
     params: byId,
     rest: { method: "DELETE", path: "/waiting/{id}", status: 204 },
   }),

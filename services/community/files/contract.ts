@@ -77,6 +77,7 @@ export const fileActions = {
     summary:
       "Delete one of the caller's files, also from the text it belongs to. Managers can delete files of posts and comments",
     access: "user",
+    worksWhenRetired: true,
     params: byId,
     rest: { method: "DELETE", path: "/files/{id}", status: 204 },
   }),

@@ -68,6 +68,7 @@ export const messageActions = {
   readConversation: action({
     summary: "Mark a conversation as read, completely or up to a message",
     access: "user",
+    worksWhenRetired: true,
     params: { id: Id, upTo: Type.Optional(Id) },
     result: ConversationSchema,
     rest: command("/conversations/{id}/read"),

@@ -22,6 +22,7 @@ export const noticeActions = {
     summary:
       "Withdraw an announcement within 15 seconds, before e-mails and push messages are sent. A scheduled post can be withdrawn at any time before it is published",
     access: "user",
+    worksWhenRetired: true,
     params: byId,
     result: PostSchema,
     rest: command("/posts/{id}/undo"),
@@ -30,6 +31,7 @@ export const noticeActions = {
     summary:
       "Withdraw several posts in one request. Those that can't be withdrawn are returned with a reason",
     access: "user",
+    worksWhenRetired: true,
     params: { ids: Type.Array(Id, { minItems: 1, maxItems: 100, uniqueItems: true }) },
     result: Type.Object({
       withdrawn: Type.Array(Id),
@@ -53,6 +55,7 @@ export const noticeActions = {
   readPost: action({
     summary: "Mark a post as read. Its author and the managers see the number of readers",
     access: "user",
+    worksWhenRetired: true,
     params: byId,
     result: Type.Object({ readAt: Time }),
     rest: command("/posts/{id}/read"),

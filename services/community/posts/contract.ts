@@ -92,6 +92,7 @@ export const declareDeleteAction = (contentType: string, allowedUsers: string) =
   action({
     summary: `Remove a ${contentType}. Allowed for ${allowedUsers}; a placeholder remains`,
     access: "user",
+    worksWhenRetired: true,
     params: byId,
     rest: { method: "DELETE", path: `/${contentType}s/{id}`, status: 204 },
   });

@@ -83,6 +83,7 @@ export const deputyActions = {
     summary:
       "End a deputy's time now, or cancel it before it begins. Allowed for managers of the buildings and the deputy",
     access: "user",
+    worksWhenRetired: true,
     params: byId,
     rest: { method: "DELETE", path: "/deputies/{id}", status: 204 },
   }),

@@ -11,7 +11,6 @@ import {
   endDeputies,
   endDeputiesOfFormerAdmin,
 } from "../deputies/terms.ts";
-import { RetiredWorkplaceError } from "../errors.ts";
 import { deleteInvitationsToUser } from "../invitations/staff-invitations.ts";
 import { isAdminGrant, type RoleChange, type UserDoc } from "../model.ts";
 import { checkAdminRemains } from "../repository.ts";
@@ -25,7 +24,6 @@ export const WORKER_ROLES: readonly Role[] = ["staff", "provider"];
 /**
  * Grants a role permanently, and deletes the user's open invitation to that role.
  * @returns the updated user, or undefined if nothing changed or the account does not exist
- * @throws RetiredWorkplaceError
  */
 export async function appoint(
   tx: Tx<"iam">,
@@ -34,14 +32,12 @@ export async function appoint(
   appointment: Appointment,
 ): Promise<UserDoc | undefined> {
   const { role, buildingId } = appointment.grant;
+  // An admission arrives as an event, which may be handled after its building was retired.
   if (
-    WORKER_ROLES.includes(role) &&
+    appointment.followsAdmission &&
     (await loadRetiredIds(tx)).includes(buildingId ?? "")
-  ) {
-    // An admission arrives as an event, so there is no caller to reject.
-    if (appointment.followsAdmission) return undefined;
-    throw new RetiredWorkplaceError();
-  }
+  )
+    return undefined;
   if (role === "manager" && buildingId !== null)
     await cancelRoleRevocation(tx, userId, buildingId);
   await deleteInvitationsToUser(tx, userId, buildingId, [role]);

@@ -43,6 +43,7 @@ export const staffActions = {
     summary:
       "Dismiss staff or a provider from a building; their sessions end. An administrator dismisses a manager with `DELETE /users/{id}/roles/manager`",
     access: "manager",
+    worksWhenRetired: true,
     params: { id: Id, userId: Id },
     rest: { method: "DELETE", path: "/buildings/{id}/staff/{userId}", status: 204 },
   }),
@@ -78,6 +79,7 @@ export const staffActions = {
   withdrawStaffInvitation: action({
     summary: "Withdraw a staff invitation; its link becomes invalid",
     access: "manager",
+    worksWhenRetired: true,
     params: { id: Id, invitationId: Id },
     rest: {
       method: "DELETE",

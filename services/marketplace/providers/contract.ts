@@ -177,6 +177,7 @@ export const providerActions = {
     summary:
       "Change the caller's profile. The provider leaves buildings that are removed from it immediately",
     access: "user",
+    worksWhenRetired: true,
     params: {
       id: Id,
       ...optionalFields,
@@ -226,6 +227,7 @@ export const providerActions = {
   dismissProvider: action({
     summary: "Stop a provider from taking new work in a building; agreed jobs continue",
     access: "manager",
+    worksWhenRetired: true,
     params: { id: Id, buildingId: Id },
     result: ProviderSchema,
     rest: command("/providers/{id}/dismiss"),

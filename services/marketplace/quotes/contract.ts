@@ -255,6 +255,7 @@ export const quoteActions = {
   declineQuote: action({
     summary: "Decline an offer or a request",
     access: "user",
+    worksWhenRetired: true,
     params: { id: Id, reason: Type.Optional(Reason) },
     result: QuoteSchema,
     rest: command("/quotes/{id}/decline"),
@@ -262,6 +263,7 @@ export const quoteActions = {
   withdrawQuote: action({
     summary: "Withdraw the caller's request or offer",
     access: "user",
+    worksWhenRetired: true,
     params: { id: Id, reason: Type.Optional(Reason) },
     result: QuoteSchema,
     rest: command("/quotes/{id}/withdraw"),

@@ -88,6 +88,8 @@ export const buildingActions = {
   updateBuilding: action({
     summary: "Change a building",
     access: "manager",
+    worksWhenRetired: ({ id: _, managerId, ...others }) =>
+      managerId !== undefined && Object.keys(others).length === 0,
     params: {
       id: Id,
       name: Type.Optional(allowStoredValue(Name)),

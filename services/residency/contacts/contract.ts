@@ -245,6 +245,7 @@ export const contactActions = {
   revokeCode: action({
     summary: "Revoke a code",
     access: "manager",
+    worksWhenRetired: true,
     params: { id: Id, codeId: Id },
     rest: { method: "DELETE", path: "/units/{id}/codes/{codeId}", status: 204 },
   }),
@@ -354,6 +355,7 @@ export const contactActions = {
     summary:
       "Remove a person and their invitation from the contact list. Residents who have moved in are not affected",
     access: "manager",
+    worksWhenRetired: true,
     params: {
       ...byId,
       erase: Type.Optional(

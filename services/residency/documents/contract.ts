@@ -143,6 +143,7 @@ export const documentActions = {
   deleteDocument: action({
     summary: "Delete a document with all versions",
     access: "manager",
+    worksWhenRetired: true,
     params: byId,
     rest: { method: "DELETE", path: "/documents/{id}", status: 204 },
   }),

@@ -27,6 +27,7 @@ export const partnerActions = {
   dropPartnerRequest: action({
     summary: "Withdraw the caller's request for a partner, or reject it as a manager",
     access: "user",
+    worksWhenRetired: true,
     params: byId,
     rest: { method: "DELETE", path, status: 204 },
   }),

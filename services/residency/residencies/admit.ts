@@ -3,7 +3,8 @@
  * decision.
  */
 import type { Tx } from "#backbone";
-import { BuildingRetiredError, UnitRetiredError } from "../errors.ts";
+import { BuildingRetiredError } from "#shared/domain/errors";
+import { UnitRetiredError } from "../errors.ts";
 import { publishApproved, publishCreated } from "../events.ts";
 import {
   type BuildingDoc,

@@ -93,6 +93,7 @@ export const retirementActions = {
   restoreBuilding: action({
     summary: "Restore a retired building, without its residents, staff and providers",
     access: "admin",
+    worksWhenRetired: true,
     params: byId,
     result: BuildingSchema,
     rest: command("/buildings/{id}/restore"),

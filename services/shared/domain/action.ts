@@ -28,6 +28,7 @@ import { createReads } from "#shared/mongo/reads";
 import { buildIdempotentCommand, type IdempotencyKeyMeta } from "./idempotent-command.ts";
 import type { ActionContext, AnyImplementation, FileInfo } from "./implement.ts";
 import { compileProjection } from "./projection.ts";
+import { type BuildingSources, checkWritable } from "./retired-building.ts";
 
 /** The contents of Moleculer's `ctx.meta`, which travel with a call. */
 export interface CallMeta extends IdempotencyKeyMeta {
@@ -50,10 +51,15 @@ export function buildActionSchema(
   name: string,
   def: ActionDef,
   implementation: AnyImplementation,
+  buildingSources?: BuildingSources,
 ): ActionSchema {
   const removeUndeclaredFields = def.rest?.download
     ? (value: unknown) => value
     : compileProjection(def.result);
+  const execute = async (context: ActionContext<never>): Promise<unknown> => {
+    await checkWritable(def, context, buildingSources);
+    return implementation.run(context as never);
+  };
   const run = async (
     self: Service,
     ctx: Context<unknown, CallMeta>,
@@ -61,8 +67,7 @@ export function buildActionSchema(
     const context = createActionContext(self, service, ctx);
     const command = await buildIdempotentCommand(`${service}.${name}`, def, ctx);
     // Without an idempotency key, the action simply runs. Its result keeps only the fields that the contract declares.
-    if (!command)
-      return removeUndeclaredFields(await implementation.run(context as never));
+    if (!command) return removeUndeclaredFields(await execute(context));
     const { answer, isRepeated } = await runOnce(
       context.store,
       command,
@@ -70,7 +75,7 @@ export function buildActionSchema(
       (store) =>
         ctx.meta.isReplayOnly
           ? Promise.reject(new OverloadedError())
-          : implementation.run({ ...context, store } as never),
+          : execute({ ...context, store }),
       ctx,
     );
     if (isRepeated) ctx.meta.idempotencyReplayed = true;

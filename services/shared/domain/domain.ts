@@ -56,7 +56,13 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
   for (const [name, def] of Object.entries(contract.actions)) {
     const implementation = actions[name];
     if (!implementation) throw new Error(`${service}.${name} has no implementation.`);
-    schemas[name] = buildActionSchema(service, name, def, implementation);
+    schemas[name] = buildActionSchema(
+      service,
+      name,
+      def,
+      implementation,
+      parts.buildingSources,
+    );
   }
   const undeclaredAction = Object.keys(actions).find(
     (name) => !Object.hasOwn(contract.actions, name),

@@ -14,6 +14,7 @@ import type {
 } from "#backbone";
 import type { ActionName, Contract, DepsOf, EventName } from "#shared/contract";
 import type { ActionImplementation } from "./implement.ts";
+import type { BuildingSources } from "./retired-building.ts";
 
 type Bindings<C extends Contract> = C["consumes"][number];
 type Pattern = `${string}*${string}` | `${string}#${string}`;
@@ -82,6 +83,8 @@ export interface OptionalParts<S extends string> {
    * The name of the domain's main collection, which actions can then read through `context.reads` (using moleculer-db).
    */
   reads?: string;
+  /** Says where the building of a write is looked up, so that a retired building can reject the write. */
+  buildingSources?: BuildingSources;
   /** Creates the domain's indexes. It runs at every start, so it must be idempotent. */
   indexes?: (db: Db, backbone: Backbone) => Promise<void>;
   /**

@@ -165,6 +165,7 @@ export const deskActions = {
     summary:
       "Create a view, which saves ticket filters under a name, for the caller or for all staff of a building",
     access: "staff",
+    worksWhenRetired: true,
     params: { ...optionalViewParams, name: viewParams.name },
     result: ViewSchema,
     rest: creation("/ticket-views", "/ticket-views"),
@@ -179,6 +180,7 @@ export const deskActions = {
   updateView: action({
     summary: "Change one of the caller's views",
     access: "staff",
+    worksWhenRetired: true,
     params: { id: Id, ...optionalViewParams },
     result: ViewSchema,
     rest: { method: "PATCH", path: "/ticket-views/{id}" },
@@ -186,6 +188,7 @@ export const deskActions = {
   deleteView: action({
     summary: "Delete one of the caller's views",
     access: "staff",
+    worksWhenRetired: true,
     params: byId,
     rest: { method: "DELETE", path: "/ticket-views/{id}", status: 204 },
   }),

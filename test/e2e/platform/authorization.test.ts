@@ -4,7 +4,7 @@
  * valid request about building A, where `ok` means any 2xx.
  * The matrix also verifies the OpenAPI document: the TypeScript client sends each request as the document describes it,
  * and each response must match the document. One allowed request to each route is repeated with its `Idempotency-Key`,
- * and must get the same response.
+ * and must get the same response. At the end, building A is retired, and every write is sent once more.
  */
 
 import { beforeAll, describe, expect, it } from "@jest/globals";
@@ -49,6 +49,10 @@ const isObserverRoute = ({ method, path, action }: Route): boolean =>
   !["notifications.listDeliveries", "notifications.listDisabledAddresses"].includes(
     action,
   );
+
+/** The writes under these paths change nothing that belongs to a building. */
+const OUTSIDE_BUILDINGS =
+  /^\/(auth|ops|users\/me|users\/\{id\}(?!\/roles)|buildings$|avatar-links|danger-checks|blocks|files|file-links|notifications|push-subscriptions|providers\/\{id\}\/(?!admit|dismiss)|ai|(api-keys|webhook-endpoints|calendar-feeds|deputies)\/\{id\})/;
 
 const parseBody = (body: Buffer) => JSON.parse(body.toString() || "null");
 
@@ -120,17 +124,19 @@ describe("authorization matrix", () => {
     }),
   });
 
+  /** GET requests and rejected requests change nothing, so they all reuse one prepared request for each route. */
+  const sharedRequests = new Map<Route, Promise<Asked>>();
+  const getSharedRequest = (route: Route): Promise<Asked> =>
+    sharedRequests.getOrInsertComputed(route, () =>
+      buildRequest(rows[route.action], undefined),
+    );
+
   describe.each(
     selectedRoutes.map((route) => [`${route.method} ${route.path}`, route] as const),
   )("%s", (_, route) => {
     const row = rows[route.action] as Row;
     if (!row) return;
-    /** GET requests and rejected requests change nothing, so they all reuse one prepared request. */
-    const cache: { asked?: Promise<Asked> } = {};
-    const sharedRequest = () => {
-      cache.asked ??= buildRequest(row, undefined);
-      return cache.asked;
-    };
+    const sharedRequest = () => getSharedRequest(route);
     // Renews the tokens regularly, because they expire after 15 minutes and this file can take longer on a busy
     // machine.
     beforeAll(async () => {
@@ -232,5 +238,39 @@ describe("authorization matrix", () => {
         else expect([token === expired, status]).toEqual([token === expired, 401]);
       }
     });
+  });
+
+  describe("in a retired building", () => {
+    const writes = selectedRoutes.filter(
+      ({ method, path, def }) =>
+        method !== "GET" &&
+        def.worksWhenRetired !== true &&
+        !OUTSIDE_BUILDINGS.test(path),
+    );
+    beforeAll(async () => {
+      for (const route of writes) await getSharedRequest(route);
+      const { rest, buildingId } = house;
+      const [admin, path] = [house.as("admin"), `/buildings/${buildingId}`];
+      const { affected } = (await admin.get(`${path}/retirement-preview`)).body;
+      await rest.ok(200, admin.post(`${path}/retire`, { affected }));
+      await rest.settled();
+    });
+
+    it.each(writes.map((route) => [`${route.method} ${route.path}`, route] as const))(
+      "%s is rejected, because its contract lacks `worksWhenRetired` and its domain finds the building (`buildingSources`)",
+      async (_, route) => {
+        const { gets } = rows[route.action];
+        const { problem } = await send(
+          route,
+          await getSharedRequest(route),
+          house.as("admin"),
+        );
+        // The retirement may have deleted the object, such as a place on a waiting list.
+        const wasFound = gets !== PUBLIC && findOutcome(gets, "admin") === "ok";
+        expect(["BUILDING_RETIRED", ...(wasFound ? ["NOT_FOUND"] : [])]).toContain(
+          problem?.code,
+        );
+      },
+    );
   });
 });

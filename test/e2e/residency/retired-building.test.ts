@@ -78,6 +78,13 @@ it("ends the invitations and the roles of caretakers and tradespeople, while the
     200,
     office().post(`/quotes/${quote.id}/accept`, { offerVersion: 1, onAccount: true }),
   );
+  const createArea = () =>
+    office().post(
+      `${building}/common-areas`,
+      { name: "Attic" },
+      { "idempotency-key": "attic" },
+    );
+  const area = await ok(201, createArea());
   await rest.settled();
 
   const preview = await ok(200, office().get(`${building}/retirement-preview`));
@@ -96,16 +103,19 @@ it("ends the invitations and the roles of caretakers and tradespeople, while the
   ]);
   expect(await listRoles(pat)).toEqual([]);
   await rest.ok(404, rest.as(carl).get(`/tickets/${gas.id}`));
-  for (const [request, code] of [
-    [invite(buildingId, "late@example.com"), "WORKPLACE_RETIRED"],
-    [
-      office().call("PUT", `${building}/staff/${olga.id}`, { role: "staff" }),
-      "WORKPLACE_RETIRED",
-    ],
-    [office().post(`/units/${unitId}/codes`, {}), "BUILDING_RETIRED"],
-    [office().post(`/units/${unitId}/contacts`, { name: "Late" }), "BUILDING_RETIRED"],
+  // The authorization matrix tries every route as an administrator. These writes come from others, or are repeated.
+  const door = { category: "other", title: "The door", description: "It sticks." };
+  for (const request of [
+    office().post("/tickets", { ...door, unitId: area.id }),
+    office().post("/posts", { title: "Sold", body: "The house is sold." }),
+    rest.as(olga).post(`/tickets/${gas.id}/comments`, { body: "It still smells." }),
+    rest.as(admin).post(`/users/${olga.id}/roles`, { role: "staff", buildingId }),
+    rest.as(admin).patch(building, { managerId: manager.id, name: "Renamed" }),
   ])
-    expect((await request).body.code).toBe(code);
+    expect((await request).body.code).toBe("BUILDING_RETIRED");
+  expect(await ok(201, createArea())).toEqual(area);
+  await ok(201, rest.as(admin).post("/tickets", { ...door, unitId: other.unitId }));
+  await ok(200, rest.as(admin).patch(building, { managerId: manager.id }));
   const successor = { role: "manager", buildingId };
   await ok(200, rest.as(admin).post(`/users/${other.manager.id}/roles`, successor));
 

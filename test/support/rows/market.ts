@@ -244,6 +244,7 @@ export const marketRows = {
     gets: NEIGHBOUR,
     asks: async (house: MatrixFixture) => ({
       listingId: (await listing(house)).id,
+      buildingId: house.buildingId,
       description: "Six.",
     }),
   },

@@ -120,6 +120,7 @@ export const feeActions = {
     summary:
       "Create a charge plan, which says what the units of a building owe every month, quarter or year",
     access: "manager",
+    worksWhenRetired: false,
     params: { id: Id, ...PlanInputSchema.properties },
     result: PlanSchema,
     rest: creation("/buildings/{id}/charge-plans", "/charge-plans/{id}"),

@@ -4,6 +4,7 @@ import { isDuplicateKey } from "#backbone/support";
 import { canLookUp } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { checkNotRetired } from "#shared/domain/retired-building";
 import { MessageBlockedError, OwnSelfError, PersonUnknownError } from "../../errors.ts";
 import { toAccessProfile } from "../../people/people.ts";
 import { conversations, findBlockedIds, loadPeopleById } from "../../repository.ts";
@@ -17,6 +18,7 @@ export const createConversation = implement(
     const { participantIds, title } = params;
     const { userId } = actor;
     const buildingId = resolveBuildingId(actor, params.buildingId, "visit");
+    if (!params.buildingId) await checkNotRetired(context, [buildingId]);
     const people = await checkParticipants(store.db, actor, participantIds, buildingId);
     const conversation = newConversation(
       newId(),

@@ -1,4 +1,5 @@
 import { implement } from "#shared/domain/implement";
+import { checkNotRetired } from "#shared/domain/retired-building";
 import { attachFiles } from "../../files/files.ts";
 import { loadPeopleById } from "../../repository.ts";
 import { resolveBuildingId } from "../../texts/resolve-building.ts";
@@ -8,13 +9,11 @@ import { draftPost, writePost } from "../write-post.ts";
 
 export const createPost = implement("community.createPost", async (context) => {
   const { params, actor, store, deps } = context;
-  const { buildingId, fileIds: ids, ...postParams } = params;
+  const { buildingId: namedId, fileIds: ids, ...postParams } = params;
   const { userId: ownerId } = actor;
-  const draft = await draftPost(
-    context,
-    postParams,
-    resolveBuildingId(actor, buildingId),
-  );
+  const buildingId = resolveBuildingId(actor, namedId);
+  if (!namedId) await checkNotRetired(context, [buildingId]);
+  const draft = await draftPost(context, postParams, buildingId);
   const people = await loadPeopleById(store.db, [ownerId]);
   return runSeriallyPerAuthor(actor, () =>
     store.inTransaction(async (tx) => {

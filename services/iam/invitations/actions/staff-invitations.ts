@@ -1,7 +1,7 @@
 import { later, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { OwnRoleError, RetiredWorkplaceError, StaffInvitedError } from "../../errors.ts";
+import { OwnRoleError, StaffInvitedError } from "../../errors.ts";
 import { findUser } from "../../repository.ts";
 import {
   checkManages,
@@ -22,8 +22,7 @@ export const inviteStaff = implement(
     if ((await findUser(store.db, actor.userId))?.email === email)
       throw new OwnRoleError();
     // Checks that the building exists, because an administrator passes the permission checks for any building id.
-    const { retiredAt } = await call("residency.getBuilding", { id: buildingId });
-    if (retiredAt) throw new RetiredWorkplaceError();
+    await call("residency.getBuilding", { id: buildingId });
     return store.inTransaction(async (tx) => {
       const invitations = staffInvitations(tx);
       const previous = await invitations.findOne({ buildingId, email });

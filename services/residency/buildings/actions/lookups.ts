@@ -17,6 +17,20 @@ export const buildingIds = implement("residency.buildingIds", async ({ store }) 
   retiredIds: await buildings(store.db).distinct("_id", { retiredAt: { $ne: null } }),
 }));
 
+export const isRetired = implement(
+  "residency.isRetired",
+  async ({ params: { placeIds }, store: { db } }) => {
+    const unitsBuildingIds = await units(db).distinct("buildingId", {
+      _id: { $in: placeIds },
+    });
+    const filter = {
+      _id: { $in: [...placeIds, ...unitsBuildingIds] },
+      retiredAt: { $ne: null },
+    };
+    return { isRetired: (await buildings(db).findOne(filter)) !== null };
+  },
+);
+
 export const buildingName = implement(
   "residency.buildingName",
   async ({ params, store }) => {

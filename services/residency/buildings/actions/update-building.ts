@@ -4,7 +4,6 @@ import { implement } from "#shared/domain/implement";
 import { compileCheckChanged } from "#shared/domain/or-stored";
 import { save } from "#shared/mongo/save";
 import { residency } from "../../contract.ts";
-import { BuildingRetiredError } from "../../errors.ts";
 import { publishBuildingUpdated } from "../../events.ts";
 import { checkHours, viewBuilding } from "../../model.ts";
 import { buildings } from "../../repository.ts";
@@ -32,10 +31,6 @@ export const updateBuilding = implement(
     return store.inTransaction(async (tx) => {
       const building = await buildings(tx).findOne({ _id: id });
       if (!building) throw new NotFoundError("The building");
-      // A retired building is read-only, except that its manager can be replaced. Otherwise a manager who leaves the
-      // firm would keep read access to it.
-      const changesOnlyManager = Object.keys(changes).join() === "managerId";
-      if (building.retiredAt && !changesOnlyManager) throw new BuildingRetiredError();
       const words = buildSearchWords({ ...building, ...changes });
       const next = await save(tx, buildings, building, { ...changes, words }, ifMatch);
       publishBuildingUpdated(tx, next, actor.userId, Object.keys(changes));

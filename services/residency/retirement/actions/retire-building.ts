@@ -6,9 +6,10 @@
 import type { Tx } from "#backbone";
 import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
 import { isAdmin } from "#shared/actor";
+import { BuildingRetiredError } from "#shared/domain/errors";
 import { implement } from "#shared/domain/implement";
 import { save } from "#shared/mongo/save";
-import { BuildingRetiredError, NotRetiredError } from "../../errors.ts";
+import { NotRetiredError } from "../../errors.ts";
 import { publishBuildingEvent } from "../../events.ts";
 import { type BuildingDoc, viewBuilding } from "../../model.ts";
 import { buildings, findManagedBuilding, units } from "../../repository.ts";
@@ -54,6 +55,7 @@ export const retireBuilding = implement(
     const { _id } = await findManagedBuilding(store.db, params.id, actor);
     return store.inTransaction(async (tx) => {
       const building = await loadBuilding(tx, _id, ifMatch);
+      // A simultaneous request may have retired the building since this one was let through.
       if (building.retiredAt) throw new BuildingRetiredError();
       // Writes to all units, so that this transaction conflicts with anybody who joins a unit at the same moment.
       await units(tx).updateMany({ buildingId: _id }, { $inc: { entries: 1 } });

@@ -6,7 +6,7 @@
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { unitKey } from "#shared/text/name-key";
-import { BuildingRetiredError, NotRetiredError, UnitRetiredError } from "../../errors.ts";
+import { NotRetiredError, UnitRetiredError } from "../../errors.ts";
 import { publishUnitEvent } from "../../events.ts";
 import { type UnitDoc, viewUnit } from "../../model.ts";
 import {
@@ -77,8 +77,7 @@ export const restoreUnit = implement(
   "residency.restoreUnit",
   async ({ params: { id, firstDay }, actor, ifMatch, store }) => {
     const { _id, buildingId } = await findManagedUnit(store.db, id, actor);
-    const { retiredAt, timeZone } = await findBuilding(store.db, buildingId);
-    if (retiredAt) throw new BuildingRetiredError();
+    const { timeZone } = await findBuilding(store.db, buildingId);
     return store.inTransaction(async (tx) => {
       const unit = await loadUnit(tx, _id);
       const retirement = findRetirement(unit);

@@ -3,10 +3,10 @@
 import { DateTime } from "luxon";
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
-import { checkVersion } from "#backbone/basics";
+import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { save } from "#shared/mongo/save";
-import { BuildingRetiredError, TimeZoneUnconfirmedError } from "../../errors.ts";
+import { TimeZoneUnconfirmedError } from "../../errors.ts";
 import { publishBuildingUpdated } from "../../events.ts";
 import { viewBuilding } from "../../model.ts";
 import { buildings, findManagedBuilding, residencies } from "../../repository.ts";
@@ -54,7 +54,7 @@ export const changeTimeZone = implement(
     const affected = await countAffected(store.db, call, id);
     return store.inTransaction(async (tx) => {
       const building = await buildings(tx).findOne({ _id: id });
-      if (!building || building.retiredAt) throw new BuildingRetiredError();
+      if (!building) throw new NotFoundError("The building");
       checkVersion(building, ifMatch);
       if (building.timeZone === timeZone) return viewBuilding(building);
       if (!isConfirmed(affected, params.affected))
