@@ -61,8 +61,6 @@ export async function runJest({
         // inherit these flags.
         "--min-semi-space-size=32",
         "--max-semi-space-size=64",
-        // Each test file compiles its modules anew, and ends before V8's most expensive optimisations pay off.
-        "--no-turbofan",
         join(ROOT, "node_modules/jest/bin/jest.js"),
         "--json",
         `--outputFile=${path}`,

@@ -1,5 +1,6 @@
 /** Makes RabbitMQ close the channels on which consumers in this process receive their messages. */
-import { expect, jest } from "@jest/globals";
+import { mock } from "node:test";
+import { expect } from "@jest/globals";
 import { Subscription } from "#backbone/operations";
 import { waitFor } from "#harness/waits";
 
@@ -12,9 +13,9 @@ export async function closeConsumerChannels(
   eventId: string,
   send: () => unknown,
 ): Promise<void> {
-  const ack = jest.spyOn(Subscription.prototype, "ack");
+  const ack = mock.method(Subscription.prototype, "ack");
   const listChannels = () =>
-    ack.mock.calls.flatMap(([{ message, channel }]) =>
+    ack.mock.calls.flatMap(({ arguments: [{ message, channel }] }) =>
       message.content.includes(eventId) ? [channel] : [],
     );
   try {
@@ -23,6 +24,6 @@ export async function closeConsumerChannels(
     for (const channel of listChannels())
       await expect(channel.checkQueue("no.such.q")).rejects.toMatchObject({ code: 404 });
   } finally {
-    ack.mockRestore();
+    ack.mock.restore();
   }
 }

@@ -1,5 +1,6 @@
 /**
  * Tests the current code on recordings of the data that each earlier release stored (see test/support/stored-formats).
+ * @jest-sandbox because the package uuid would keep the recordings' year for the ids of later test files
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
