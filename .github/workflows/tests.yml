@@ -60,7 +60,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        folder: [., site]
+        folder: [clients/typescript, ., scripts/site/vitepress]
     runs-on: ubuntu-24.04
     steps:
       - *checkout

@@ -1,14 +1,17 @@
 /**
  * Selects the tests that changed files affect: those that import a changed file, directly or indirectly, or mention its
- * name. An end-to-end test imports every service, so a changed service selects such a test only if the test calls one
- * of the service's routes.
+ * name. A changed service selects an end-to-end test that calls one of its routes. It also selects a test that starts
+ * it, and calls a service whose events it consumes.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { escapeRegExp } from "#backbone/basics";
+import { matches } from "#backbone/support";
+import type { Contract } from "#shared/contract";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { StartError } from "../../cli/terminal/say.ts";
+import { BASE_SERVICES } from "./base-services.ts";
 import { parseImports } from "./specifiers.ts";
 
 export interface AffectedTests {
@@ -54,7 +57,8 @@ export async function findAffectedTests(
 ): Promise<AffectedTests> {
   if (changedPaths.some((file) => AFFECTS_ALL_TESTS.test(file)))
     return { files: [...tests], services: undefined };
-  const routes = await loadRoutePatterns();
+  const { contracts } = await import("../../services/contracts.ts");
+  const routes = buildRoutePatterns(contracts);
   const getServiceName = (file: string): string =>
     /^services\/([^/]+)\//.exec(file)?.[1] ?? "";
   const domainFiles = changedPaths.filter((file) => routes.has(getServiceName(file)));
@@ -78,10 +82,15 @@ export async function findAffectedTests(
     const testSources = [...directDependencies]
       .filter((file) => file.startsWith("test/"))
       .map(readSource);
+    const calls = (service: string): boolean =>
+      testSources.some((text) => routes.get(service)?.test(text));
     return (
       domainFiles.some((file) => directDependencies.has(file)) ||
-      services.some((service) =>
-        testSources.some((text) => routes.get(service)?.test(text)),
+      services.some(
+        (service) =>
+          calls(service) ||
+          (startsService(testSources, service) &&
+            listPublishers(contracts, service).some(calls)),
       )
     );
   };
@@ -96,12 +105,31 @@ export async function findAffectedTests(
   };
 }
 
+/** Returns the services that publish an event which `consumer` consumes. */
+function listPublishers(contracts: readonly Contract[], consumer: string): string[] {
+  const patterns = contracts.find(({ service }) => service === consumer)?.consumes ?? [];
+  const isConsumed = (eventType: string): boolean =>
+    patterns.some((pattern) => matches(pattern, eventType));
+  return contracts
+    .filter(({ events }) => Object.keys(events).some(isConsumed))
+    .map(({ service }) => service);
+}
+
+/** Returns whether a test starts the service. A test without the option `services: [...]` starts all services. */
+function startsService(testSources: readonly string[], service: string): boolean {
+  const lists = testSources.flatMap((text) => text.match(/services: \[[^\]]*\]/g) ?? []);
+  return (
+    BASE_SERVICES.includes(service) ||
+    lists.length === 0 ||
+    lists.some((list) => list.includes(service))
+  );
+}
+
 /**
  * Returns a regular expression for each service that has routes. It matches the paths of the service's routes in a
  * test's source code.
  */
-async function loadRoutePatterns(): Promise<Map<string, RegExp>> {
-  const { contracts } = await import("../../services/contracts.ts");
+function buildRoutePatterns(contracts: readonly Contract[]): Map<string, RegExp> {
   const toPattern = (path: string): string =>
     path
       .split(/\{\w+\}/)

@@ -89,11 +89,13 @@ async function selectTests(files: readonly string[]): Promise<Selection | undefi
       listChangedFiles(changedMatch[1] ?? "HEAD"),
       listTestFiles(),
     );
-    const suiteFiles = affected.files.filter((file) => files.includes(file));
-    say(
-      `changes concern ${suiteFiles.length} of this command's ${files.length} test files`,
+    const suiteFiles = affected.files.filter(
+      (file) => files.includes(file) || suite.includesIfChanged?.(file),
     );
-    const secondTierCount = affected.files.filter((file) => findTier(file) === 2).length;
+    say(`changes concern ${suiteFiles.length} test files`);
+    const secondTierCount = affected.files.filter(
+      (file) => findTier(file) === 2 && !suiteFiles.includes(file),
+    ).length;
     if (suite === QUICK_SUITE && secondTierCount > 0)
       say(
         `they also concern ${secondTierCount} of the second tier: npm run test:extended -- ${changedMatch[0]}`,

@@ -11,8 +11,18 @@ import { StartError } from "../../cli/terminal/say.ts";
  */
 export type Tier = 1 | 2 | 3;
 
-/** The tier of each folder in `test/`. The folders that are not listed belong to tier 1. */
-const FOLDER_TIERS: Record<string, Tier> = { integration: 2, e2e: 2, system: 3 };
+/** The folders and files in `test/` that belong to a later tier than tier 1. */
+export const LATER_TIERS: ReadonlyMap<string, Tier> = new Map([
+  ["test/integration/", 2],
+  ["test/e2e/", 2],
+  ["test/system/", 3],
+  // These tests are the most expensive of their kind.
+  ["test/services/billing/", 2],
+  ["test/unit/billing/invoice-documents.test.ts", 2],
+  ["test/unit/billing/bank-statement-limits.test.ts", 2],
+  ["test/unit/cli/failed-start.test.ts", 2],
+  ["test/unit/cli/server-binaries.test.ts", 2],
+]);
 
 /**
  * The important test files that run one tier earlier than the rest of their folder. Add a file only with good reason,
@@ -28,6 +38,13 @@ export const PROMOTED_TESTS: readonly string[] = [
   "integration/backbone/publisher",
   "integration/backbone/consumer",
   "integration/library/mixins",
+  // One file for each of billing's main jobs.
+  "services/billing/billing",
+  "services/billing/fees",
+  "services/billing/bank-import",
+  "services/billing/payer-accounts",
+  "services/billing/reminders",
+  "services/billing/job-bills",
   // These two tests follow a ticket through the whole product, and check the demo data with their payments.
   "e2e/platform/ticket-journey",
   "e2e/platform/demo",
@@ -56,7 +73,7 @@ export const listTestFiles = (): string[] =>
   globSync("test/**/*.test.ts", { cwd: ROOT }).sort();
 
 export function findTier(file: string): Tier {
-  const tier = FOLDER_TIERS[file.split("/")[1] ?? ""] ?? 1;
+  const tier = LATER_TIERS.entries().find(([path]) => file.startsWith(path))?.[1] ?? 1;
   return PROMOTED_TESTS.includes(file) ? ((tier - 1) as Tier) : tier;
 }
 
@@ -70,6 +87,8 @@ export const needsRabbit = (file: string): boolean =>
 
 export interface Suite {
   includes: (file: string) => boolean;
+  /** The further files from which `--changed` selects. */
+  includesIfChanged?: (file: string) => boolean;
   /** Whether the suite also runs the linter and the type checks. */
   checks?: true;
   /** Whether the suite also runs the short fault scenarios, which kill processes under load. */
@@ -79,6 +98,7 @@ export interface Suite {
 /** The suite that `npm test` runs: tier 1, the linter and the type checks. */
 export const QUICK_SUITE: Suite = {
   includes: (file) => findTier(file) === 1,
+  includesIfChanged: (file) => !needsRabbit(file),
   checks: true,
 };
 

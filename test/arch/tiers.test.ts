@@ -1,12 +1,14 @@
 /** Checks how test files are assigned to tiers, npm commands and CI shards. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { parse } from "yaml";
 import { ROOT } from "#harness/root";
 import { selectsFiles } from "../../scripts/testing/jest.ts";
 import {
   findTier,
+  LATER_TIERS,
   listTestFiles,
   PROMOTED_TESTS,
   planTestRun,
@@ -20,8 +22,21 @@ it("every file listed in PROMOTED_TESTS exists, so a renamed test can't silently
   expect(new Set(files.map(findTier))).toEqual(new Set([1, 2, 3]));
 });
 
+it("every path listed in LATER_TIERS exists", () => {
+  expect([...LATER_TIERS.keys()].filter((path) => !existsSync(join(ROOT, path)))).toEqual(
+    [],
+  );
+});
+
+it("`npm test -- --changed` also selects from the unit and service tests of tier 2", () => {
+  const files = ["test/services/billing/new.test.ts", "test/e2e/new.test.ts"];
+  expect(files.map(QUICK_SUITE.includesIfChanged)).toEqual([true, false]);
+});
+
 it.each([
   ["test/services/new.test.ts", 1],
+  ["test/services/billing/fees.test.ts", 1],
+  ["test/services/billing/new.test.ts", 2],
   ["test/a-new-folder/new.test.ts", 1],
   ["test/e2e/platform/ticket-journey.test.ts", 1],
   ["test/e2e/new.test.ts", 2],
@@ -70,6 +85,16 @@ it("the GitHub workflow runs the same commands as .ci/run", () => {
     (command) => command.split(" -- ")[0],
   );
   expect([...new Set(commands)]).toEqual(read(".ci/run").match(/(?<=^suite )npm .*/gm));
+});
+
+it("the GitHub workflow audits every folder that has a lock file", () => {
+  const lockFiles = execFileSync("git", ["ls-files", "*package-lock.json"], {
+    cwd: ROOT,
+    encoding: "utf8",
+  });
+  expect(jobs.audit.strategy.matrix.folder).toEqual(
+    lockFiles.trim().split("\n").map(dirname),
+  );
 });
 
 it("a run without --shard includes the whole suite", () => {

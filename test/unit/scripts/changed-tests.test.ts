@@ -25,6 +25,15 @@ it("a change to a domain selects the tests that import or call the domain, and t
   expect(services).toEqual(["booking"]);
 });
 
+it("a change to a consumer selects the tests that reach it only through events, unless they don't start it", async () => {
+  const { files } = await findAffectedTests(
+    ["services/search/search.service.ts"],
+    allTestFiles,
+  );
+  expect(files).toContain("test/e2e/tickets/lifecycle.test.ts");
+  expect(files).not.toContain("test/e2e/community/conversations.test.ts");
+});
+
 it.each(["mixins/outbox/join-or-begin.ts", "services/gateway/gateway.service.ts"])(
   "a change to %s selects all end-to-end tests and the whole authorization matrix",
   async (file) => {
