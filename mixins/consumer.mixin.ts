@@ -128,7 +128,7 @@ function rejectSharedQueue(service: Service): void {
 
 async function startConsuming(service: ConsumingService): Promise<void> {
   const { broker, consumer, archiver } = service;
-  if (broker.backbone.settings.hasAmqp)
+  if (broker.backbone.hasQueues)
     await Promise.all([
       consumer.start(),
       archiver.start(),

@@ -249,6 +249,11 @@ export class Consumer implements Worker {
     return count > 0 ? `messages wait in ${queue}: ${count}` : undefined;
   }
 
+  listRetryTimes(): number[] {
+    const now = this.#options.backbone.retryClock();
+    return this.#scheduler.buffer.flatMap(({ dueAt = 0 }) => (dueAt > now ? dueAt : []));
+  }
+
   report(): WorkerReport {
     return {
       consumer: this.#options.service,

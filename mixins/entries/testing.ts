@@ -1,10 +1,11 @@
 /**
- * The entry point `/testing`. `settled` waits until all background work is done, and `isolate` starts one service
- * alone.
+ * The entry point `/testing`. `settled` waits until all background work is done, and `isolate` starts services
+ * without RabbitMQ.
  */
 
 export {
   type Isolated,
+  type IsolatedProcess,
   type IsolateOptions,
   isolate,
 } from "../extras/testing/isolate.ts";

@@ -105,6 +105,10 @@ export class Schedule {
     this.#expression = `${repeat.cron} ${repeat.timeZone ?? "UTC"}`;
   }
 
+  get nextAt(): Date | null {
+    return this.#nextAt;
+  }
+
   get #msUntilDue(): number {
     return (this.#nextAt?.getTime() ?? Infinity) - this.#backbone.clock().getTime();
   }

@@ -95,6 +95,8 @@ export function startDelayedEventsTimer(
       scheduleCheck(earliest.dueAt);
       return `${service} has delayed events that are due`;
     },
+    findDueTimes: async () =>
+      hasHadDelayedEvents ? [(await findEarliest())?.dueAt] : [],
   };
 
   activity.workers.add(worker);

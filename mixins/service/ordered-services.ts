@@ -11,11 +11,9 @@ const listConsumers = (subscribers: readonly Subscriber[]): string[] =>
   subscribers.flatMap(({ service, consumes }) => (consumes.length > 0 ? service : []));
 
 function findUnknownNames({ backbone }: ServiceBroker): string[] {
-  const { settings, record, services } = backbone;
+  const { settings, record, services, hasQueues } = backbone;
   const knownNames = listConsumers([...services(), ...record.subscribers]);
-  return settings.hasAmqp
-    ? settings.ordered.filter((name) => !knownNames.includes(name))
-    : [];
+  return hasQueues ? settings.ordered.filter((name) => !knownNames.includes(name)) : [];
 }
 
 /** Whether `name` is the name of `consumer` with a typing error, in other case, or with a version such as `v2.`. */

@@ -38,7 +38,7 @@ const { _id } = await broker.call("products.create", { name: "Lamp" });
 console.log("found", (await broker.call("products.get", { id: _id })).name);
 const shippingSchema = broker.getLocalService("shipping").originalSchema;
 const mongoUrl = process.env.MONGO_URL;
-${findExample(readme, "isolate(")}
+${findExample(readme, "isolate(shippingSchema")}
 await broker.stop();
 `;
 }

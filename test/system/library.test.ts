@@ -327,42 +327,18 @@ describe.each(apps)("the README's program with the $name peer dependencies", (ap
     ).toBe(1);
   });
 
-  it("the order process example from the packaged manual runs, and prints the documented output", async () => {
+  it("the test of the packaged manual's order process passes in Jest's CommonJS mode, and Jest exits", async () => {
     const page = readFileSync(
       join(folder, "node_modules/@residents/backbone/docs/order-process.md"),
       "utf8",
     );
-    writeFileSync(join(folder, "process.mjs"), findExample(page, "onDeadLetter"));
-    const started = (await resetServers(app))(["process.mjs"]);
-    const shown = [...page.matchAll(/^ {4}(\w+: \w+, stock .*)$/gm)].map(
-      ([, line]) => line,
-    );
-    expect(shown).toHaveLength(3);
-    expect([await started.ended, started.output()]).toEqual([
-      0,
-      expect.stringContaining(shown.join("\n")),
-    ]);
-  });
-
-  it("the test helper `isolate()` works in Jest's CommonJS mode", async () => {
-    writeFileSync(
-      join(folder, "isolate.test.js"),
-      `const { consumerMixin } = require("@residents/backbone");
-      const { isolate } = require("@residents/backbone/testing");
-      test("ships", async () => {
-        const schema = { name: "shipping", mixins: [consumerMixin()], consumes: { "order.placed"() {} } };
-        const shipping = await isolate(schema, { mongoUrl: process.env.MONGO_URL });
-        expect(await shipping.deliver("order.placed", {})).toBe("handled");
-        await shipping.stop();
-      }, 30_000);`,
-    );
+    writeFileSync(join(folder, "shop.cjs"), findExample(page, "onDeadLetter"));
+    writeFileSync(join(folder, "shop.test.cjs"), findExample(page, "isolate("));
     const jest = join(ROOT, "node_modules/jest/bin/jest.js");
-    const started = (await resetServers(app))([jest, "--forceExit", "isolate.test.js"], {
-      NODE_OPTIONS: "",
-    });
+    const started = (await resetServers(app))([jest, "shop.test"], { NODE_OPTIONS: "" });
     expect([await started.ended, started.output()]).toEqual([
       0,
-      expect.stringContaining("1 passed"),
+      expect.stringContaining("3 passed"),
     ]);
   });
 

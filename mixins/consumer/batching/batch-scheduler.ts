@@ -93,13 +93,13 @@ export class BatchScheduler {
    * @param mayWaitForBatch if false, messages don't wait for a larger batch
    */
   dispatch(isOverdue = false, mayWaitForBatch = true): void {
-    const { slots, settings } = this.#options.backbone;
+    const { slots, settings, retryClock } = this.#options.backbone;
     const limits = settings.plain ? UNBATCHED_LIMITS : LIMITS;
     // RabbitMQ delivers at most `prefetch` unacknowledged messages, so a larger batch would never fill.
     const fullBatchSize = Math.min(limits.maxBatchSize, settings.prefetch);
     while (this.#options.mayStart() && this.#buffer.length > 0) {
-      const now = performance.now();
-      const lingerMs = computeLingerMs(this.#buffer, fullBatchSize, now);
+      const now = retryClock();
+      const lingerMs = computeLingerMs(this.#buffer, fullBatchSize, performance.now());
       if (mayWaitForBatch && lingerMs > 0) return this.#dispatchAfter(lingerMs);
       const areSlotsTaken =
         slots.taken &&
@@ -176,7 +176,7 @@ export class BatchScheduler {
 
   /** Keeps a message in the buffer, and starts it again after this time. */
   delay(item: WorkItem, seconds: number): void {
-    item.dueAt = performance.now() + seconds * 1000;
+    item.dueAt = this.#options.backbone.retryClock() + seconds * 1000;
     this.#returnToBuffer([item]);
   }
 

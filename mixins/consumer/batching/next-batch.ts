@@ -31,7 +31,7 @@ export interface Candidate {
     readonly errorCode?: unknown;
     readonly waitedMs?: number;
   };
-  /** When the message may be tried again, by `performance.now()`. It is set only after an earlier try. */
+  /** When the message may be tried again, by `backbone.retryClock()`. It is set only after an earlier try. */
   dueAt?: number;
   /**
    * Why a transaction that this message shared with other messages has failed. If it is set, the message gets its own

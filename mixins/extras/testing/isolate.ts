@@ -1,6 +1,6 @@
 /**
- * Starts one service for a test, with MongoDB but without RabbitMQ. The test can deliver events to the service, and
- * inspect the events that it publishes.
+ * Starts services for a test, with MongoDB but without RabbitMQ. One service gets only the events that the test
+ * delivers. A list of services also get each other's events, through queues in memory.
  */
 import {
   type BrokerOptions,
@@ -9,84 +9,169 @@ import {
   ServiceBroker,
   type ServiceSchema,
 } from "moleculer";
-import type { Db } from "mongodb";
 import { backbone } from "../../backbone.middleware.ts";
-import { decode, type Envelope, type IncomingEvent } from "../../base/amqp/envelope.ts";
+import type { Envelope } from "../../base/amqp/envelope.ts";
 import type { Untyped } from "../../base/contracts/contract.ts";
 import { normalizeServiceName } from "../../base/contracts/schema/checked-action.ts";
-import { libraryCollection } from "../../base/mongo/library-collection.ts";
+import { SetupError } from "../../base/util/errors/setup-error.ts";
+import { systemClock } from "../../base/util/time/clock.ts";
 import { newId } from "../../base/util/values/ids.ts";
-import { handleEvents } from "../../consumer/handle-events.ts";
-import { acceptsEvent, findHandler, matches } from "../../consumer/handler.ts";
-import { isInboxDuplicate } from "../../idempotency/inbox.ts";
 import type { BackboneOptions } from "../../options.ts";
-import { OUTBOX, type OutboxRow } from "../../outbox/row.ts";
-import { createTools } from "../../service/backbone-of-service.ts";
-import { buildHandlers } from "../../service/consumes.ts";
 import type { BackboneSchema } from "../../service/schema-types.ts";
-import { type SettleOptions, waitForJobs } from "./settled.ts";
+import { stopBrokerWork } from "../../service/stop-work.ts";
+import { buildEvent, type DeliverOptions } from "./deliver.ts";
+import {
+  type IsolatedService,
+  type OpenDeadLetter,
+  openService,
+  readDeadLetters,
+  readPublished,
+} from "./isolated-service.ts";
+import { MemoryQueues } from "./memory-queues.ts";
+import type { SettleOptions } from "./settled.ts";
+import { Timeline } from "./timeline.ts";
+
+type Schema = BackboneSchema | ServiceSchema;
 
 export interface IsolateOptions
   extends Omit<BackboneOptions, "amqpUrl" | "database" | "relay"> {
   /** Whether every transaction's function runs twice, to reveal code that is not safe to retry. Default: true. */
   strict?: boolean | undefined;
-  /** Options for the Moleculer broker that runs the service, such as a validator or middlewares. */
+  /** Options for the Moleculer broker that runs the services, such as a validator or middlewares. */
   broker?: BrokerOptions | undefined;
+  /** How many events may cause one another while no time passes, before the chain counts as endless. Default: 100. */
+  maxChainLength?: number | undefined;
 }
 
-type DeliverOptions = Partial<Pick<Envelope, "eventId" | "version">>;
-type DeliveryResult = "handled" | "ignored" | "duplicate";
-
-export interface Isolated {
-  /** The service's broker. If the service calls other services, create fake versions of them on this broker. */
+interface IsolatedBroker {
+  /** The services' broker. If they call other services, create fake versions of those on this broker. */
   readonly broker: ServiceBroker;
-  /** The service's database, which is new and empty. */
-  readonly db: Db;
   call<R = Untyped>(
     action: string,
     params?: object,
     options?: CallingOptions,
   ): Promise<R>;
   /**
-   * Runs the service's handler for an event once, without retries. To test a duplicate, deliver the same `eventId`
-   * twice.
-   * @throws the handler's error, or an error if the service does not consume this event type or the event is invalid
+   * Does all work that is due, and then moves the clock by `ms`. Retries, delayed events, jobs and schedules run on the
+   * way, each at its own time.
+   * @throws NotSettledError if the work of one moment takes longer than the deadline
    */
-  deliver(
-    eventType: string,
-    payload: object,
-    options?: DeliverOptions,
-  ): Promise<DeliveryResult>;
-  /** Returns the events in the service's outbox, oldest first. A delayed event appears only once it is due. */
-  published(): Promise<Envelope<Untyped>[]>;
+  advance(ms: number, options?: SettleOptions): Promise<void>;
   /**
-   * Waits until the service has no job that is running or due.
-   * @throws NotSettledError if that takes longer than the deadline
+   * Waits until no job is running or due, and each event is handled or a dead letter. It moves the clock as far as the
+   * events' retries need.
+   * @throws NotSettledError if that takes longer than the deadline, on that clock or in real time
    */
   settled(options?: SettleOptions): Promise<void>;
   /** Stops the broker and drops the databases. */
   stop(): Promise<void>;
 }
 
-/** Starts a service on its own broker, with a new, empty database. It needs MongoDB, but not RabbitMQ. */
-export const isolate = (
-  schema: BackboneSchema | ServiceSchema,
-  options: IsolateOptions,
-): Promise<Isolated> => isolateWithPrefix(`test_${newId().slice(-8)}`, schema, options);
+export interface Isolated extends IsolatedBroker, IsolatedService {}
+
+export interface IsolatedProcess extends IsolatedBroker {
+  /** @throws SetupError if no service has this name */
+  service(name: string): IsolatedService & { deadLetters(): Promise<OpenDeadLetter[]> };
+  /**
+   * Delivers an event from outside to each service that consumes it, and does all work that is then due. An event that
+   * fails is retried, and an invalid one becomes a dead letter.
+   * @throws if no service consumes this event type
+   */
+  deliver(eventType: string, payload: object, options?: DeliverOptions): Promise<void>;
+  /** Returns the events that all services have published, oldest first. */
+  published(): Promise<Envelope<Untyped>[]>;
+  /** Returns the open dead letters of all services. */
+  deadLetters(): Promise<OpenDeadLetter[]>;
+}
 
 /**
- * Starts a service like `isolate`, but with a given prefix for the names of its databases. These databases must be
- * empty.
+ * Starts services that get each other's events, on their own broker and with new, empty databases. Their clock stands
+ * still until the test moves it. They need MongoDB, but not RabbitMQ.
  */
-export async function isolateWithPrefix(
+export function isolate(
+  schemas: readonly Schema[],
+  options: IsolateOptions,
+): Promise<IsolatedProcess>;
+/** Starts a service on its own broker, with a new, empty database. It needs MongoDB, but not RabbitMQ. */
+export function isolate(schema: Schema, options: IsolateOptions): Promise<Isolated>;
+export function isolate(
+  schemas: Schema | readonly Schema[],
+  options: IsolateOptions,
+): Promise<Isolated | IsolatedProcess> {
+  const prefix = `test_${newId().slice(-8)}`;
+  return Array.isArray(schemas)
+    ? isolateProcess(prefix, schemas, options)
+    : isolateService(prefix, schemas as Schema, options);
+}
+
+async function isolateService(
   prefix: string,
-  schema: BackboneSchema | ServiceSchema,
-  { broker: brokerOptions, strict = true, ...options }: IsolateOptions,
+  schema: Schema,
+  options: IsolateOptions,
 ): Promise<Isolated> {
+  const node = createNode(prefix, new Timeline(options.clock ?? systemClock), options);
+  const instance = node.broker.createService(schema as ServiceSchema);
+  await node.broker.start();
+  return { ...node, ...openService(instance) };
+}
+
+/** Starts services like `isolate`, but with a given prefix for the names of their databases, which must be empty. */
+export async function isolateProcess(
+  prefix: string,
+  schemas: readonly Schema[],
+  options: IsolateOptions,
+): Promise<IsolatedProcess> {
+  // The clock stands still, so that a slow machine gets the same results as a fast one.
+  const startedAt = new Date();
+  const timeline = new Timeline(options.clock ?? (() => startedAt), () =>
+    queues.chains.clear(),
+  );
+  const node = createNode(prefix, timeline, options);
+  const { broker } = node;
+  const queues = new MemoryQueues(broker.backbone, options.maxChainLength);
+  for (const schema of schemas) broker.createService(schema as ServiceSchema);
+  await broker.start();
+  const listServices = (): Service[] =>
+    broker.services.filter(({ name }) => name !== "$node");
+  const listNames = (): string[] => [
+    ...new Set(listServices().map(normalizeServiceName)),
+  ];
+  return {
+    ...node,
+    service(name) {
+      const instance = listServices().find(
+        (service) => normalizeServiceName(service) === name,
+      );
+      if (!instance)
+        throw new SetupError(
+          `No service is called ${name}`,
+          `name one of ${listNames().join(", ")}`,
+        );
+      return {
+        ...openService(instance),
+        deadLetters: () => readDeadLetters(broker.backbone, [name]),
+      };
+    },
+    async deliver(...event) {
+      queues.add(buildEvent(broker.backbone, listNames(), ...event));
+      await node.advance(0);
+    },
+    published: () => readPublished(broker.backbone, listNames()),
+    deadLetters: () => readDeadLetters(broker.backbone, listNames()),
+  };
+}
+
+function createNode(
+  prefix: string,
+  timeline: Timeline,
+  { broker: brokerOptions, strict = true, maxChainLength: _, ...options }: IsolateOptions,
+): IsolatedBroker {
   const middleware = backbone({
     ...options,
     strict,
+    clock: timeline.clock,
     amqpUrl: false,
+    managementUrl: undefined,
     database: (service) => `${prefix}_${service}`,
   });
   const broker = new ServiceBroker({
@@ -96,69 +181,18 @@ export async function isolateWithPrefix(
     ...brokerOptions,
     middlewares: [middleware, ...(brokerOptions?.middlewares ?? [])],
   });
-  const instance = broker.createService(schema as ServiceSchema);
-  await broker.start();
-  const service = normalizeServiceName(instance);
-  const { database, services } = broker.backbone;
-  const db = database(service);
   return {
     broker,
-    db,
     call: (action, params = {}, callOptions) => broker.call(action, params, callOptions),
-    deliver: async (eventType, payload, deliverOptions = {}) =>
-      deliver(instance, buildIncomingEvent(instance, eventType, payload, deliverOptions)),
-    async published() {
-      const rows = await libraryCollection<OutboxRow>(db, OUTBOX)
-        .find()
-        .sort({ arrived: 1, _id: 1 })
-        .toArray();
-      return rows.map(({ body }) => JSON.parse(body) as Envelope<Untyped>);
-    },
-    settled: (settleOptions) => waitForJobs(broker, settleOptions),
+    advance: (ms, settleOptions) => timeline.advance(broker, ms, settleOptions),
+    settled: (settleOptions) => timeline.settle(broker, settleOptions),
     async stop() {
-      for (const name of ["relay", ...services().map((subscriber) => subscriber.service)])
-        await database(name).dropDatabase();
+      // The work ends first, because a running job or handler would create its database again.
+      await stopBrokerWork(broker);
+      const { database, services } = broker.backbone;
+      const names = ["relay", ...services().map(({ service }) => service)];
+      await Promise.all(names.map((name) => database(name).dropDatabase()));
       await broker.stop();
     },
   };
-}
-
-/** Builds the event as the handler would get it from the service's queue, including JSON conversion and validation. */
-function buildIncomingEvent(
-  instance: Service,
-  eventType: string,
-  payload: object,
-  deliverOptions: DeliverOptions,
-): IncomingEvent {
-  const { services, registry, clock } = instance.broker.backbone;
-  const service = normalizeServiceName(instance);
-  const patterns =
-    services().find((subscriber) => subscriber.service === service)?.consumes ?? [];
-  if (!patterns.some((pattern) => matches(pattern, eventType)))
-    throw new Error(
-      `${service} does not consume ${eventType}, but ${patterns.join(", ") || "nothing"}.`,
-    );
-  const { eventId = newId(), version = registry.event(eventType)?.def.current ?? "v1" } =
-    deliverOptions;
-  const envelope = { eventId, version, eventType, timestamp: clock(), payload };
-  const decoded = decode(Buffer.from(JSON.stringify(envelope)), {}, registry);
-  if (decoded.ok) return decoded.event;
-  throw new Error(`${decoded.refusal.code}: ${decoded.refusal.message}`);
-}
-
-async function deliver(instance: Service, event: IncomingEvent): Promise<DeliveryResult> {
-  const { backbone } = instance.broker;
-  const service = normalizeServiceName(instance);
-  const db = backbone.database(service);
-  const matchingHandler = findHandler(buildHandlers(instance), event.eventType);
-  const handler =
-    matchingHandler && acceptsEvent(matchingHandler, event) ? matchingHandler : undefined;
-  const context = { service, backbone, db, tools: createTools(instance) };
-  try {
-    await handleEvents(context, [{ event, handler, state: { episode: 1 } }], () => 1);
-  } catch (error) {
-    if (isInboxDuplicate(error, db)) return "duplicate";
-    throw error;
-  }
-  return handler ? "handled" : "ignored";
 }

@@ -8,6 +8,8 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
+import { SetupError } from "../../base/util/errors/setup-error.ts";
+import { rejectUnknownOptions } from "../../base/util/errors/unknown-options.ts";
 import type { RetryCount, Worker } from "../../base/util/process/activity.ts";
 import { describeUnpublishedRows } from "./unpublished.ts";
 
@@ -37,30 +39,38 @@ const POLL_INTERVAL_MS = 5;
  * wait for events that can't be published, or that no queue is bound for. Use it in tests instead of sleeping.
  * @throws NotSettledError at the deadline. Its message says what is still busy
  */
-export function settled(
+export async function settled(
   brokers: ServiceBroker | readonly ServiceBroker[],
   options?: SettleOptions,
 ): Promise<void> {
-  return waitUntilIdle(brokers, describeUnpublishedRows, options);
+  const listNodes = (): ServiceBroker[] =>
+    [brokers].flat().filter(({ started, backbone }) => started && backbone);
+  if (
+    listNodes().some(({ backbone }) => backbone.hasQueues && !backbone.settings.hasAmqp)
+  )
+    throw new SetupError(
+      "settled(broker) can't wait for isolated services",
+      "call the method settled() of the object that isolate() has returned",
+    );
+  await waitUntilIdle(
+    () => describePendingWork(listNodes(), { describeOutboxes: describeUnpublishedRows }),
+    readDeadline(options),
+  );
 }
 
-/**
- * Waits like `settled`, but ignores the outbox. An isolated service needs this, because no relay publishes its events.
- */
-export const waitForJobs = (
-  broker: ServiceBroker,
-  options?: SettleOptions,
-): Promise<void> => waitUntilIdle(broker, async () => [], options);
+/** @throws SetupError if an option is unknown */
+export function readDeadline(options: SettleOptions = {}): number {
+  rejectUnknownOptions("The wait for background work", options, ["deadlineMs"]);
+  return options.deadlineMs ?? 30_000;
+}
 
-async function waitUntilIdle(
-  brokers: ServiceBroker | readonly ServiceBroker[],
-  describeOutboxes: typeof describeUnpublishedRows,
-  { deadlineMs = 30_000 }: SettleOptions = {},
+export async function waitUntilIdle(
+  describeWork: () => Promise<string[]>,
+  deadlineMs: number,
 ): Promise<void> {
   const deadline = performance.now() + deadlineMs;
   for (;;) {
-    const nodes = [brokers].flat().filter(({ started, backbone }) => started && backbone);
-    const pendingWork = await describePendingWork(nodes, describeOutboxes);
+    const pendingWork = await describeWork();
     if (pendingWork.length === 0) return;
     if (performance.now() > deadline) throw new NotSettledError(deadlineMs, pendingWork);
     await delay(POLL_INTERVAL_MS);
@@ -86,18 +96,22 @@ function countRetries(counts: readonly RetryCount[]): number {
   );
 }
 
-function describeLocalWork(nodes: readonly ServiceBroker[]): string[] {
+function describeRetries(nodes: readonly ServiceBroker[]): string[] {
   const retryMaps = nodes.map(({ backbone }) => backbone.activity.retries);
   const services = new Set(retryMaps.flatMap((retries) => [...retries.keys()]));
-  return [
-    ...listWorkers(nodes).flatMap((worker) => worker.busy() ?? []),
-    ...[...services].flatMap((service) => {
-      const count = countRetries(
-        retryMaps.flatMap((retries) => retries.get(service) ?? []),
-      );
-      return count > 0 ? `${service} waits for retries: ${count}` : [];
-    }),
-  ];
+  return [...services].flatMap((service) => {
+    const count = countRetries(
+      retryMaps.flatMap((retries) => retries.get(service) ?? []),
+    );
+    return count > 0 ? `${service} waits for retries: ${count}` : [];
+  });
+}
+
+interface WorkOptions {
+  /** Without it, unpublished rows don't count as work, because no relay publishes those of isolated services. */
+  describeOutboxes?: typeof describeUnpublishedRows;
+  /** If true, retries that are not yet due don't count as work, and neither do the events that wait behind them. */
+  ignoresRetries?: boolean;
 }
 
 /**
@@ -106,21 +120,30 @@ function describeLocalWork(nodes: readonly ServiceBroker[]): string[] {
  * state shows no work. Work can move during the check, so the nodes count as idle only if their activity counters have
  * not changed meanwhile.
  */
-async function describePendingWork(
+export async function describePendingWork(
   nodes: readonly ServiceBroker[],
-  describeOutboxes: typeof describeUnpublishedRows,
+  { describeOutboxes, ignoresRetries }: WorkOptions = {},
 ): Promise<string[]> {
+  const describeLocalWork = (): string[] => [
+    ...listWorkers(nodes).flatMap((worker) => worker.busy() ?? []),
+    ...(ignoresRetries ? [] : describeRetries(nodes)),
+  ];
   const activityBefore = countActivity(nodes);
-  const pendingOutboxes = await describeOutboxes(nodes.map(({ backbone }) => backbone));
+  const pendingOutboxes =
+    (await describeOutboxes?.(nodes.map(({ backbone }) => backbone))) ?? [];
   const workers = listWorkers(nodes);
-  if (pendingOutboxes.length + describeLocalWork(nodes).length === 0)
+  if (pendingOutboxes.length + describeLocalWork().length === 0)
     for (const worker of workers) worker.hurry?.();
-  const knownWork = [...pendingOutboxes, ...describeLocalWork(nodes)];
+  const knownWork = [...pendingOutboxes, ...describeLocalWork()];
   if (knownWork.length > 0) return knownWork;
-  const queuedWork = await Promise.all(workers.map((worker) => worker.waiting()));
+  const queuedWork = await Promise.all(
+    workers
+      .filter((worker) => !(ignoresRetries && worker.listRetryTimes?.().length))
+      .map((worker) => worker.waiting()),
+  );
   const pendingWork = [
     ...queuedWork.flatMap((description) => description ?? []),
-    ...describeLocalWork(nodes),
+    ...describeLocalWork(),
   ];
   return pendingWork.length > 0 || countActivity(nodes) === activityBefore
     ? pendingWork

@@ -15,6 +15,10 @@ export interface Worker {
   waiting(): Promise<string | undefined>;
   /** Immediately begins any work that is only waiting for its batch to fill. */
   hurry?(): void;
+  /** Returns when the events that the worker holds for a retry are due, by `backbone.retryClock()`. */
+  listRetryTimes?(): number[];
+  /** Returns the next due times of the worker's jobs, schedules or delayed events, for the test helper `advance`. */
+  findDueTimes?(): Promise<(Date | null | undefined)[]>;
   /** Called when an operator may have paused or resumed this worker, so that it checks the current pauses. */
   followPauses?(): void;
   report?(): WorkerReport;
