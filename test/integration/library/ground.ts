@@ -47,6 +47,7 @@ export async function libraryGround(defer, servers = testServers()) {
     return broker;
   };
   return {
+    prefix,
     options,
     client,
     create,

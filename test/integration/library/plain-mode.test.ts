@@ -1,4 +1,7 @@
-/** Tests that programs give the same results with the library's optimisations as in plain mode, which turns them off. */
+/**
+ * Tests that programs give the same results with the library's optimisations as in plain mode, which turns them off,
+ * and on `isolate` as on RabbitMQ.
+ */
 import { expect, it } from "@jest/globals";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { openComparison } from "../../support/programs/compare.ts";

@@ -1,11 +1,12 @@
 /**
  * Runs programs with and without the option `plain`, which turns off the library's optimisations. Both runs must
- * produce the same data, events, responses, dead letters and failed jobs.
+ * produce the same data, events, responses, dead letters and failed jobs. So must a run on `isolate`, which has no
+ * RabbitMQ.
  */
 import { expect } from "@jest/globals";
 import * as fc from "fast-check";
 import { BatchBackoff } from "../../../mixins/consumer/batching/batch-backoff.ts";
-import { checkExpected } from "./expected.ts";
+import { checkExpected, findTenant } from "./expected.ts";
 import { rounds } from "./generate.ts";
 import { openStage } from "./stage.ts";
 
@@ -28,17 +29,25 @@ function watchBackoff(defer) {
   };
 }
 
+const isEvent = (program) => program.way !== "job" && !findTenant(program);
+
 export async function openComparison(defer) {
   const resetBackoff = watchBackoff(defer);
-  const [plain, optimised] = await Promise.all([
-    openStage(defer, true),
-    openStage(defer, false),
-  ]);
-  async function compare({ programs, isRush }) {
+  const [plain, optimised, isolated] = await Promise.all(
+    ["plain", "optimised", "isolated"].map((mode) => openStage(defer, mode)),
+  );
+  /** @param isolates whether the programs also run on `isolate`. By default only those with events do, to save time */
+  async function compare({ programs, isRush }, isolates = programs.some(isEvent)) {
     resetBackoff();
-    const [expected, actual] = await Promise.all([plain(programs), optimised(programs)]);
+    const [expected, actual, inMemory] = await Promise.all([
+      plain(programs),
+      optimised(programs),
+      isolates && isolated(programs),
+    ]);
     checkExpected(programs, actual.result);
     expect(actual.result).toEqual(expected.result);
+    if (inMemory)
+      expect({ isolated: inMemory.result }).toEqual({ isolated: expected.result });
     // Each call starts one transaction. The limit checks that shared commits don't cause many retries by conflicting on
     // the counter.
     if (isRush) expect(actual.transactions).toBeLessThan(2 * programs.length + 10);
@@ -47,7 +56,7 @@ export async function openComparison(defer) {
   /** Compares random rounds of programs. Set `PLAIN_RUNS` and `PLAIN_SEED` to try more. */
   const search = (runs, seed) =>
     fc.assert(
-      fc.property(rounds, async (round) => void (await compare(round))),
+      fc.property(rounds, async (round) => void (await compare(round, true))),
       {
         numRuns: Number(process.env.PLAIN_RUNS ?? runs),
         seed: Number(process.env.PLAIN_SEED ?? seed),

@@ -3,6 +3,7 @@ import { Mongoose } from "mongoose";
 import { backbone, consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { DEADLINE_MS, waitFor } from "#harness/waits";
 import { mongooseTransactions } from "../../../mixins/entries/mongoose.ts";
+import { isolateProcess } from "../../../mixins/extras/testing/isolate.ts";
 import { JOBS } from "../../../mixins/outbox/job-row.ts";
 import { libraryGround } from "../../integration/library/ground.ts";
 import { findTenant } from "./expected.ts";
@@ -22,7 +23,9 @@ const LIBRARY_COLLECTIONS = ["outbox", "inbox", "dead_letters", "backbone.failed
 const describeFailure = (error) => `failed: ${error.code}`;
 const preload = { rows: "taken", totals: ["balance", "count"] };
 
-export async function openStage(defer, plain) {
+/** @param mode "plain" or "optimised" on RabbitMQ, or "isolated" on the queues in memory that `isolate` has */
+export async function openStage(defer, mode) {
+  const plain = mode === "plain";
   const ground = await libraryGround(defer);
   const getDatabase = (service) => ground.client.db(ground.options.database(service));
   const mongoose = new Mongoose();
@@ -158,18 +161,30 @@ export async function openStage(defer, plain) {
     retryDelaysSeconds: [],
     relayOptions: { unrouted: "drop" },
   };
-  const broker = await ground.start(
-    [
-      buildService("shop", {
-        "handler.wanted": handle,
-        "pure.wanted": { handle, pure: true },
-      }),
-      buildService("queue", { "ordered.wanted": handle }),
-      other,
-    ],
-    {},
-    { middlewares: [backbone(options), mongooseTransactions(mongoose)] },
-  );
+  const services = [
+    buildService("shop", {
+      "handler.wanted": handle,
+      "pure.wanted": { handle, pure: true },
+    }),
+    buildService("queue", { "ordered.wanted": handle }),
+    other,
+  ];
+  const middlewares = [mongooseTransactions(mongoose)];
+  const app =
+    mode === "isolated" &&
+    (await isolateProcess(ground.prefix, services, {
+      ...options,
+      strict: false,
+      broker: { middlewares },
+    }));
+  if (app) defer(() => app.broker.stop());
+  const broker =
+    app.broker ??
+    (await ground.start(
+      services,
+      {},
+      { middlewares: [backbone(options), ...middlewares] },
+    ));
   const shop = broker.getLocalService("shop");
   let transactions = 0;
   const { client } = broker.backbone;
@@ -246,7 +261,7 @@ export async function openStage(defer, plain) {
         events.map(({ eventType, payload, timestamp }) => [
           eventType,
           payload,
-          Math.abs(Date.parse(timestamp) - Date.now()) < 3_600_000,
+          Math.abs(Date.parse(timestamp) - broker.backbone.clock()) < 3_600_000,
         ]),
       ),
       deadLetters: sorted(
@@ -283,9 +298,13 @@ export async function openStage(defer, plain) {
     // On a busy machine, conflicts on a counter can outlast the transaction's deadline. The event is then retried after
     // 10 s and the job by a timer. `settled` doesn't wait for those, so the test counts what has finished.
     await waitFor(
-      async () =>
-        (await count("inbox")) + (await count("dead_letters")) === events &&
-        (await count(JOBS)) === 0,
+      async () => {
+        if (app) await app.advance(1_000);
+        return (
+          (await count("inbox")) + (await count("dead_letters")) === events &&
+          (await count(JOBS)) === 0
+        );
+      },
       { message: "the end of all events and jobs", deadlineMs: 4 * DEADLINE_MS },
     );
     await ground.settled();
