@@ -35,6 +35,8 @@ const contracts = [
 const faults = new Map();
 /** For each consumer and order, the times of the failed runs. */
 const failedAt = new Map();
+/** What the broker's middleware and `errorHandler` have seen of the events that have a tenant. */
+const heard = new Set();
 const log = (tx, what, more = {}) =>
   tx.collection("log").insertOne({ what, at: tx.now.getTime(), ...more });
 async function handleOrder({ payload, meta, version }, tx) {
@@ -122,6 +124,24 @@ const app = await setUp(async (defer) => {
     ordered: ["ledger"],
     clock: () => new Date(START),
     maxChainLength: 5,
+    metaKeys: ["tenantId"],
+    broker: {
+      middlewares: [
+        {
+          localConsumer:
+            (next, { service, method }) =>
+            (ctx) => {
+              if (ctx.meta.tenantId)
+                heard.add(`${service.name} ${method} ${ctx.meta.tenantId}`);
+              return next(ctx);
+            },
+        },
+      ],
+      errorHandler(error, { ctx }) {
+        if (ctx?.meta.tenantId) heard.add(`${error.message} ${ctx.meta.tenantId}`);
+        throw error;
+      },
+    },
   });
   defer(app.stop);
   return app;
@@ -286,6 +306,20 @@ describe("an event from outside", () => {
     await app.service("shipping").deliver("order.placed", { name, count: 1 }, options);
     const meta = { ...aggregate, actorId: "ann" };
     expect((await read("shipping", name)).map(({ meta }) => meta)).toEqual([meta, meta]);
+  });
+
+  it("gives its tenant to the context of each later handler, which middlewares and `errorHandler` see", async () => {
+    faults.set("shipping rented", {});
+    const meta = { context: { tenantId: "elm" } };
+    await app.deliver("order.placed", { name: "rented", count: 1 }, { meta });
+    await app.settled();
+    expect([...heard].sort()).toEqual([
+      "No stock. elm",
+      "ledger handle elm",
+      "shipping handle elm",
+      "shipping onDeadLetter elm",
+      "shop handle elm",
+    ]);
   });
 
   it("is converted from an older version, and takes effect once if it is delivered twice", async () => {
