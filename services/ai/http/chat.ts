@@ -3,10 +3,12 @@
  * has a timeout, and counts against a daily token budget. It is retried once after a failure such as a network error or
  * a 5xx status. While the provider is unavailable, requests fail without being sent.
  */
+
 import { setTimeout as delay } from "node:timers/promises";
 import Type, { type Static, type TSchema } from "typebox";
 import { backOff, type Clock } from "#backbone/basics";
 import { compileCheck } from "#backbone/contracts";
+import { fetchFromProvider } from "#shared/flow/fetch-from-provider";
 import { AiAnswerError, AiUnavailableError } from "../errors.ts";
 import type { Budget } from "./budget.ts";
 import {
@@ -190,16 +192,19 @@ export class Chat {
     let headers: Headers;
     let text: string;
     try {
-      const response = await fetch(`${baseUrl.replace(/\/$/, "")}/chat/completions`, {
-        method: "POST",
-        headers: {
-          "content-type": "application/json",
-          ...(apiKey && { authorization: `Bearer ${apiKey}` }),
+      const response = await fetchFromProvider(
+        `${baseUrl.replace(/\/$/, "")}/chat/completions`,
+        {
+          method: "POST",
+          headers: {
+            "content-type": "application/json",
+            ...(apiKey && { authorization: `Bearer ${apiKey}` }),
+          },
+          body,
+          redirect: "error",
+          signal: AbortSignal.timeout(timeoutMs),
         },
-        body,
-        redirect: "error",
-        signal: AbortSignal.timeout(timeoutMs),
-      });
+      );
       ({ status, headers } = response);
       text = await readBody(response);
     } catch (error) {

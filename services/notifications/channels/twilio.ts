@@ -2,7 +2,9 @@
  * Sends text messages through Twilio's REST API. It uses `fetch`, because Twilio's npm package would add 20 MB.
  * https://www.twilio.com/docs/messaging/api/message-resource
  */
+
 import type { Clock } from "#backbone/basics";
+import { fetchFromProvider } from "#shared/flow/fetch-from-provider";
 import {
   AddressDeadError,
   ChannelUnavailableError,
@@ -61,7 +63,7 @@ export function twilioSender(settings: TwilioSettings): Sender {
   const authorization = `Basic ${Buffer.from(`${accountSid}:${authToken}`).toString("base64")}`;
   const callTwilio = async (target: string, init: RequestInit): Promise<Response> => {
     try {
-      return await fetch(target, {
+      return await fetchFromProvider(target, {
         ...init,
         headers: { authorization, accept: "application/json" },
         redirect: "error",

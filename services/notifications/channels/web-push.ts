@@ -1,6 +1,8 @@
 /** Sends push messages to browsers (RFC 8030). The package `web-push` encrypts (RFC 8291) and signs (RFC 8292) them. */
+
 import { createHash } from "node:crypto";
 import { type Clock, excerpt } from "#backbone/basics";
+import { fetchFromProvider } from "#shared/flow/fetch-from-provider";
 import { requirePackage } from "#shared/flow/lazy";
 import {
   AddressDeadError,
@@ -60,7 +62,7 @@ export function webPushSender({
         },
       );
       const { "Content-Length": _, ...headers } = request.headers;
-      const response = await fetch(endpoint, {
+      const response = await fetchFromProvider(endpoint, {
         method: "POST",
         headers: Object.fromEntries(
           Object.entries(headers).map(([name, value]) => [name, String(value)]),

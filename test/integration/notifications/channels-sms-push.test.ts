@@ -1,8 +1,15 @@
 /** Tests the Twilio and Web Push adapters against local mocks: what they send, and how they classify each response. */
 
+import { once } from "node:events";
+import { mkdtempDisposableSync, readFileSync } from "node:fs";
+import { createSecureServer } from "node:http2";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { getCACertificates, setDefaultCACertificates } from "node:tls";
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import { generateVAPIDKeys } from "web-push";
 import { newId } from "#backbone/basics";
+import { fetchFromProvider } from "#shared/flow/fetch-from-provider";
 import type { Message } from "../../../services/notifications/channels/channel.ts";
 import {
   type TwilioSettings,
@@ -15,6 +22,7 @@ import {
   RefusedError,
   ThrottledError,
 } from "../../../services/notifications/errors.ts";
+import { makeCertificates } from "../../support/certificates.ts";
 import { message } from "../../support/fixtures/channels.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { type Browser, PushPeer } from "../../support/peers/push.ts";
@@ -26,6 +34,30 @@ const peer = await setUp(async (defer) => {
   const peer = await TwilioPeer.start();
   defer(() => peer.close());
   return peer;
+});
+
+it("after a request to a provider is aborted, the next one uses a new connection, even if the provider offers HTTP/2", async () => {
+  using dir = mkdtempDisposableSync(join(tmpdir(), "provider-"));
+  makeCertificates(dir.path, ["server"]);
+  const read = (name: string) => readFileSync(join(dir.path, name), "utf8");
+  const timeout = new AbortController();
+  let silentPort: number | undefined;
+  const options = { key: read("server.key"), cert: read("server.pem"), allowHTTP1: true };
+  await using server = createSecureServer(options, ({ socket }, response) => {
+    silentPort ??= socket.remotePort;
+    response.statusCode = socket.remotePort === silentPort ? 500 : 200;
+    if (timeout.signal.aborted) response.end();
+    timeout.abort();
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  using cleanUp = new DisposableStack();
+  cleanUp.adopt(getCACertificates(), setDefaultCACertificates);
+  setDefaultCACertificates([read("ca.pem")]);
+  const url = `https://127.0.0.1:${server.address().port}`;
+  await expect(fetchFromProvider(url, { signal: timeout.signal })).rejects.toMatchObject({
+    name: "AbortError",
+  });
+  expect((await fetchFromProvider(url, {})).status).toBe(200);
 });
 
 describe("SMS through Twilio", () => {

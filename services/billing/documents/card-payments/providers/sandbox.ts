@@ -1,8 +1,10 @@
 /**
  * The adapter for the sandbox, the simulated payment provider in `sandbox/` that development and tests use by default.
  */
+
 import Type, { type Static } from "typebox";
 import { compileCheck } from "#backbone/contracts";
+import { fetchFromProvider } from "#shared/flow/fetch-from-provider";
 import {
   createProviderUnavailableError,
   ProviderRefusedError,
@@ -149,7 +151,7 @@ export function sandboxProvider({
       signal,
       ...(body && { body: JSON.stringify(body) }),
     };
-    const response = await fetch(`${url}/v1${path}`, request).catch(() => {
+    const response = await fetchFromProvider(`${url}/v1${path}`, request).catch(() => {
       throw createProviderUnavailableError("sandbox");
     });
     if (response.status >= 500)
