@@ -4,6 +4,7 @@
  * the change, and is empty if only behaviour has changed.
  */
 export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
+  "Pictures and videos lose all hidden data": [],
   "An import asks about a row that may be an erased stay": [
     "route POST /api/v1/buildings/{id}/import: takes /query answers",
     "route POST /api/v1/buildings/{id}/contacts: takes /query answers",

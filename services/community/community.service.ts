@@ -8,6 +8,7 @@ import { onResident } from "./handlers/on-resident.ts";
 import { onUser } from "./handlers/on-user.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { addSortKeys } from "./migrations/add-sort-keys.ts";
+import { fileCleaning } from "./migrations/clean-files.ts";
 import { eraseFlagNotes } from "./migrations/erase-flag-notes.ts";
 import { lowercaseBlockIds, lowercaseRoleIds } from "./migrations/lowercase-ids.ts";
 import { postTimerJob } from "./notices/post-timers.ts";
@@ -18,7 +19,13 @@ export default domain(community, {
     "/moderation/cases": { collection: "cases" },
   },
   indexes: ensureIndexes,
-  migrations: [addSortKeys, lowercaseBlockIds, lowercaseRoleIds, eraseFlagNotes],
+  migrations: [
+    addSortKeys,
+    lowercaseBlockIds,
+    lowercaseRoleIds,
+    eraseFlagNotes,
+    fileCleaning.migration,
+  ],
   async prepare({ database, clock }) {
     await deleteOrphanedFiles(database("community"), FILES, clock(), [
       "_id",
@@ -26,7 +33,7 @@ export default domain(community, {
     ]);
   },
   deps: ({ backbone: { env } }) => ({ hasWritingLimits: env.RATE_LIMIT_PER_MINUTE > 0 }),
-  jobs: [postTimerJob, dropFileJob],
+  jobs: [postTimerJob, dropFileJob, fileCleaning.job],
   actions,
   handlers: {
     ...onAi,

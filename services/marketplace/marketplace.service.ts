@@ -11,6 +11,7 @@ import { onSaga } from "./handlers/on-saga.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { workTimerJob } from "./jobs/change.ts";
 import { dropPhotoJob, PHOTOS } from "./listings/photos.ts";
+import { documentCleaning, photoCleaning } from "./migrations/clean-files.ts";
 import { ensureObjections } from "./migrations/ensure-objections.ts";
 import { eraseProviderTexts } from "./migrations/erase-provider-texts.ts";
 import { markBuildingOrders } from "./migrations/mark-building-orders.ts";
@@ -28,12 +29,22 @@ export default domain(marketplace, {
     markBuildingOrders,
     eraseProviderTexts,
     noteDecidedDisputes,
+    photoCleaning.migration,
+    documentCleaning.migration,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(backbone.database("marketplace"), PHOTOS, backbone.clock());
     await startMetricSampling(backbone);
   },
-  jobs: [quoteTimerJob, workTimerJob, revealReviewsJob, documentTimerJob, dropPhotoJob],
+  jobs: [
+    quoteTimerJob,
+    workTimerJob,
+    revealReviewsJob,
+    documentTimerJob,
+    dropPhotoJob,
+    photoCleaning.job,
+    documentCleaning.job,
+  ],
   actions,
   handlers: {
     ...onModerationResult,

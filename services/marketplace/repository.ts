@@ -26,7 +26,8 @@ export const quotes = declareCollection<QuoteDoc>(QUOTES);
 export const listings = declareCollection<ListingDoc>(LISTINGS);
 export const providers = declareCollection<ProviderDoc>(PROVIDERS);
 export const jobs = declareCollection<JobDoc>(JOBS);
-export const documentFiles = createFileStore("document_files");
+export const DOCUMENT_BUCKET = "document_files";
+export const documentFiles = createFileStore(DOCUMENT_BUCKET);
 
 export type MarketTx = Tx<"marketplace">;
 

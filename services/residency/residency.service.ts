@@ -9,6 +9,7 @@ import { deleteDocumentFileJob, extractTextJob, REVISIONS } from "./documents/st
 import { onEmailVerified } from "./handlers/on-email-verified.ts";
 import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
+import { documentCleaning } from "./migrations/clean-files.ts";
 import { ensureContactIds } from "./migrations/contact-ids.ts";
 import { reextractOutdatedTexts, reextractTextJob } from "./migrations/paragraphs.ts";
 import { ensureSearchWords } from "./migrations/search-words.ts";
@@ -36,6 +37,7 @@ export default domain(residency, {
     ensureSearchWords,
     ensureShares,
     ensureVerifiedAt,
+    documentCleaning.migration,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(
@@ -55,6 +57,7 @@ export default domain(residency, {
     extractTextJob,
     reextractTextJob,
     deleteDocumentFileJob,
+    documentCleaning.job,
   ],
   actions,
   handlers: {

@@ -18,6 +18,7 @@ import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { recalculateTickets } from "./hours/recalculate.ts";
 import { ensureIncidentIndexes } from "./incidents/incident.ts";
 import { ensureIndexes } from "./indexes.ts";
+import { attachmentCleaning } from "./migrations/clean-files.ts";
 import { completeTickets } from "./migrations/complete-tickets.ts";
 import { eraseCallersOfDeletedReporters } from "./migrations/erase-callers.ts";
 import { noteFormerReportersMessages } from "./migrations/former-reporters.ts";
@@ -61,6 +62,7 @@ export default domain(tickets, {
     scheduleMoveOutCheck,
     scheduleRecordingCheck,
     noteFormerReportersMessages,
+    attachmentCleaning.migration,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(
@@ -80,6 +82,7 @@ export default domain(tickets, {
     checkEarlierMoveOuts,
     checkEarlierRecordings,
     copyRetiredBuildings,
+    attachmentCleaning.job,
   ],
   actions,
   handlers: {

@@ -58,8 +58,8 @@ export function buildUploadFiles(maxBytes: number): FileFactories {
     "a file past the limit": () => Buffer.alloc(maxBytes + 1),
     "a PDF at the limit": () =>
       fillFile(maxBytes, "%PDF-1.7\n", () => "0 0 obj\n".repeat(99)),
-    "a film full of places": () =>
-      fillFile(maxBytes, "\0\0\0\x18ftypmp42\0\0\0\0mp42isom", () => "+52.520+013.405/"),
+    "a film of empty boxes": () =>
+      fillFile(maxBytes, "\0\0\0\x18ftypmp42\0\0\0\0mp42isom", () => "\0\0\0\x08free"),
     "a PNG of empty chunks": () =>
       fillFile(
         maxBytes,

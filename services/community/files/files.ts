@@ -14,6 +14,10 @@ import type { FileDoc, FileSubject } from "./file-doc.ts";
 export type { FileDoc, FileSubject } from "./file-doc.ts";
 
 export const getContentId = ({ _id, contentId }: FileDoc): string => contentId ?? _id;
+/** Builds the filter for the records whose bytes are stored under this id. */
+export const buildContentFilter = (id: string) => ({
+  $or: [{ _id: id }, { contentId: id }],
+});
 /** The URL path under which the signed links to files are served. */
 export const FILE_LINK_PATH = "/shared-files";
 
@@ -117,8 +121,7 @@ export const dropFileJob: JobKind<"community", { id: string }> = {
   kind: DROP_FILE_JOB,
   async run({ data: { id } }, { store }) {
     await store.inTransaction((tx) => files(tx).deleteOne({ _id: id, subject: null }));
-    const usesContent = { $or: [{ _id: id }, { contentId: id }] };
-    if (!(await files(store.db).findOne(usesContent)))
+    if (!(await files(store.db).findOne(buildContentFilter(id))))
       await deleteFileContent(store.db, id);
     return async () => {};
   },

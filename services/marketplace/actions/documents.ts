@@ -1,10 +1,13 @@
 /** Actions for the documents that a provider uploads for the managers to check, such as proof of insurance. */
 
+import { hash } from "node:crypto";
 import type { Db } from "mongodb";
 import { MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { detectFileType } from "#shared/files/file";
+import { removeMetadata } from "#shared/files/metadata/remove-metadata";
+import { CLEANED } from "#shared/files/stored-files";
 import { readAll } from "#shared/files/stream";
 import { findPage } from "#shared/mongo/find-page";
 import { canAddWithinLimit } from "#shared/mongo/limits";
@@ -43,22 +46,23 @@ const loadPermittedProvider = (db: Db, id: string, actor: Actor): Promise<Provid
 
 export const createDocument = implement("marketplace.createDocument", async (context) => {
   const { params, actor, store, now, upload } = context;
-  const { id: providerId, kind, name = kind, sha256 } = params;
-  if (!upload || !sha256) throw new MalformedUploadError();
+  const { id: providerId, kind, name = kind } = params;
+  if (!upload || !params.sha256) throw new MalformedUploadError();
   checkOwner(await loadPermittedProvider(store.db, providerId, actor), actor);
   const expiresAt = params.expiresAt === undefined ? null : new Date(params.expiresAt);
   if (expiresAt && expiresAt <= now) throw new DocumentExpiredError();
-  const content = await readAll(upload);
-  const fileType = await detectFileType(content);
+  const uploadedContent = await readAll(upload);
+  const fileType = await detectFileType(uploadedContent);
   if (!fileType || !ALLOWED_MEDIA_TYPES.includes(fileType.mime))
     throw new DocumentTypeError(fileType?.mime);
+  const content = await removeMetadata(uploadedContent, fileType.mime);
   const _id = newId();
   const file = {
     name,
     type: fileType.mime,
     extension: fileType.ext,
     bytes: content.length,
-    sha256,
+    sha256: hash("sha256", content),
   };
   const initialFields = { version: 1, createdAt: now, updatedAt: now };
   const document: DocumentDoc = {
@@ -74,7 +78,7 @@ export const createDocument = implement("marketplace.createDocument", async (con
     if (!(await canAddWithinLimit(tx, limit)))
       throw new TooManyDocumentsError(MAX_DOCUMENTS);
     documents(tx).later.insertOne(document);
-    await documentFiles.store(tx, [{ id: _id, name, content }]);
+    await documentFiles.store(tx, [{ id: _id, name, content, metadata: CLEANED }]);
     await setDocumentTimer(tx, document);
     return viewDocument(document);
   });

@@ -5,6 +5,10 @@ export const PictureUnreadableError = errorsOf(415)(
   (maxPixels?: number) =>
     `This picture can't be read. Send a JPEG, PNG, WebP, GIF or AVIF file${maxPixels ? ` of at most ${maxPixels / 1e6} megapixels` : ""}.`,
 );
+export const VideoUnreadableError = errorsOf(415)(
+  "VIDEO_UNREADABLE",
+  () => "This video is damaged or incomplete, so its metadata can't be removed.",
+);
 export const AttachmentTypeError = errorsOf(415)(
   "ATTACHMENT_TYPE",
   (detectedType: string | undefined) =>

@@ -7,10 +7,12 @@ import { pipeline } from "node:stream/promises";
 import { type Db, GridFSBucket } from "mongodb";
 import { earlier, HOUR_MS } from "#backbone/basics";
 import { inWorker } from "#shared/workers/pool";
-import type { fileTypeFromBuffer } from "./detect-type.ts";
+import type { detectType } from "./detect-type.ts";
 import { AttachmentTypeError, PictureUnreadableError } from "./errors.ts";
 import { withMatchingExtension } from "./file-name.ts";
-import { removeMetadata, resizePicture } from "./pictures.ts";
+import { removeMetadata } from "./metadata/remove-metadata.ts";
+import { resizePicture } from "./pictures.ts";
+import { CLEANED } from "./stored-files.ts";
 
 export const MAX_FILE_BYTES = 10 * 1024 * 1024;
 /** The media types that can be uploaded: pictures, videos and PDF. Executable files and archives are not allowed. */
@@ -38,17 +40,19 @@ export interface FileMetadata {
   smallBytes?: number;
 }
 
+export const FILE_BUCKET = "files";
 /** Returns the GridFS bucket. A file is stored under its own id, and its thumbnail under that id with a suffix. */
-const getBucket = (db: Db) => new GridFSBucket(db, { bucketName: "files" });
+const getBucket = (db: Db) => new GridFSBucket(db, { bucketName: FILE_BUCKET });
 /** Casts a string id for GridFS. The driver's types require an ObjectId, but the driver accepts any id. */
 const toGridFsId = (id: string): Parameters<GridFSBucket["delete"]>[0] => id as never;
 const THUMBNAIL_SUFFIX = ".small";
+export const THUMBNAIL_ID = /\.small$/;
 export const toThumbnailId = (id: string): string => id + THUMBNAIL_SUFFIX;
 const THUMBNAIL_BOX = { width: 480, height: 480 };
 
-export const detectFileType = inWorker<typeof fileTypeFromBuffer>(
+export const detectFileType = inWorker<typeof detectType>(
   new URL("./detect-type.ts", import.meta.url),
-  "fileTypeFromBuffer",
+  "detectType",
 );
 
 /**
@@ -68,6 +72,7 @@ async function detectAllowedType(
  * Stores an uploaded file and its thumbnail, and returns the file's metadata. It writes outside of any transaction,
  * because GridFS doesn't support transactions.
  * @throws AttachmentTypeError if the file's type is not allowed
+ * @throws PictureUnreadableError or VideoUnreadableError if the file is too damaged to remove its metadata
  */
 export async function storeFile(
   db: Db,
@@ -103,7 +108,10 @@ const writeToBucket = (
   name: string,
   content: Buffer,
 ): Promise<void> =>
-  pipeline([content], getBucket(db).openUploadStreamWithId(toGridFsId(id), name));
+  pipeline(
+    [content],
+    getBucket(db).openUploadStreamWithId(toGridFsId(id), name, { metadata: CLEANED }),
+  );
 
 /**
  * Deletes a file and its thumbnail. Call it only when no document refers to the file. Errors, such as a missing file,
@@ -139,7 +147,7 @@ export async function deleteOrphanedFiles(
     .find({ uploadDate: { $lt: earlier(now, HOUR_MS) } }, { projection: { _id: 1 } })
     .toArray();
   const ids = [
-    ...new Set(oldFiles.map(({ _id }) => String(_id).replace(THUMBNAIL_SUFFIX, ""))),
+    ...new Set(oldFiles.map(({ _id }) => String(_id).replace(THUMBNAIL_ID, ""))),
   ];
   const idsByField = await Promise.all(
     fields.map((field) =>

@@ -1,10 +1,8 @@
-/** Resizes pictures with sharp (libvips), and removes the metadata that cameras store, such as the time and location. */
+/** Resizes pictures with sharp (libvips). */
 import type { Metadata, Sharp } from "sharp";
 import { lazy, requirePackage } from "#shared/flow/lazy";
-import { inWorker } from "#shared/workers/pool";
 import { createBoundedQueue } from "#shared/workers/queue";
 import { PictureUnreadableError } from "./errors.ts";
-import type { removeVideoLocation } from "./video-location.ts";
 
 const loadSharp = lazy(() => {
   const sharp = requirePackage<typeof import("sharp").default>("sharp");
@@ -37,11 +35,11 @@ const [normalQueue, largePictureQueue] = [createBoundedQueue(2), createBoundedQu
  * @returns undefined if the picture is damaged or exceeds a limit
  * @throws UnavailableError if too many conversions are waiting
  */
-async function convertPicture(
+export async function convertPicture(
   content: Buffer,
   convert: (picture: Sharp) => Sharp,
 ): Promise<Buffer | undefined> {
-  const metadata = await readMetadata(content).catch(() => undefined);
+  const metadata = await readMetadata(content);
   if (!metadata || metadata.width * metadata.height > MAX_PIXELS) return undefined;
   const queue =
     metadata.width * metadata.height > LARGE_PICTURE_PIXELS
@@ -97,84 +95,10 @@ export async function convertLogo(content: Buffer): Promise<Buffer> {
 }
 
 /**
- * The HEIF formats, which phones produce. Their metadata is overwritten in place instead of re-encoding the picture,
- * because the HEIC encoder is not freely licensed.
+ * Returns a picture's metadata, or undefined if its header is damaged. It reads only the header, so even a huge picture
+ * is not decompressed.
  */
-const HEIF_TYPES = ["image/heic", "image/heif", "image/avif"];
-const EXIF_PREFIX = Buffer.from("Exif\0\0");
-
-/** An empty Exif block, which consists of a header and a directory without entries. */
-const EMPTY_EXIF = Buffer.from("4d4d002a00000008000000000000", "hex");
-/** A template for an Exif block whose only entry is the picture's orientation. */
-const ORIENTATION_EXIF = Buffer.from(
-  "4d4d002a00000008000101120003000000010000000000000000",
-  "hex",
-);
-const ORIENTATION_OFFSET = 18;
-function buildOrientationExif(orientation: number): Buffer {
-  const block = Buffer.from(ORIENTATION_EXIF);
-  block.writeUInt16BE(orientation, ORIENTATION_OFFSET);
-  return block;
-}
-
-/** Returns a picture's metadata. It reads only the header, so even a huge picture is not decompressed. */
-const readMetadata = async (content: Buffer): Promise<Metadata> =>
-  loadSharp()(content, { limitInputPixels: false }).metadata();
-
-/**
- * Returns a copy of the picture in which the Exif, XMP and IPTC blocks are blanked out. The blocks keep their size, so
- * the offsets of the image data stay valid.
- * @param replacementExif the bytes that are written at the start of the blanked Exif block
- * @throws PictureUnreadableError if a block can't be located in the file
- */
-function overwriteMetadata(
-  content: Buffer,
-  { exif, xmp, iptc }: Metadata,
-  replacementExif: Buffer = EMPTY_EXIF,
-): Buffer {
-  const cleanedContent = Buffer.from(content);
-  for (const block of [exif, xmp, iptc].filter((candidate) => candidate !== undefined)) {
-    const isExif = block === exif;
-    const blockData =
-      isExif && block.indexOf(EXIF_PREFIX) === 0
-        ? block.subarray(EXIF_PREFIX.length)
-        : block;
-    const offset = cleanedContent.indexOf(blockData);
-    if (offset < 0) throw new PictureUnreadableError();
-    cleanedContent.fill(block === xmp ? " " : 0, offset, offset + blockData.length);
-    if (isExif) replacementExif.copy(cleanedContent, offset, 0, blockData.length);
-  }
-  return cleanedContent;
-}
-
-const removeVideoLocationInWorker = inWorker<typeof removeVideoLocation>(
-  new URL("./video-location.ts", import.meta.url),
-  "removeVideoLocation",
-);
-
-/**
- * Returns a picture without its metadata, or a video without its location. GIFs, pictures that have no metadata, and
- * all other files are returned unchanged.
- * @throws PictureUnreadableError if the metadata can't be removed
- */
-export async function removeMetadata(content: Buffer, type: string): Promise<Buffer> {
-  if (type.startsWith("video/")) return removeVideoLocationInWorker(content);
-  const isHeif = HEIF_TYPES.includes(type);
-  if (!isHeif && !["image/jpeg", "image/png", "image/webp"].includes(type))
-    return content;
-  const metadata = await readMetadata(content).catch(() => undefined);
-  if (isHeif && !metadata) throw new PictureUnreadableError();
-  if (!metadata?.exif && !metadata?.xmp && !metadata?.iptc) return content;
-  // HEIF stores the orientation outside the Exif block, so the whole block can be blanked.
-  if (isHeif) return overwriteMetadata(content, metadata);
-  const overwriteInPlace = () =>
-    overwriteMetadata(content, metadata, buildOrientationExif(metadata.orientation ?? 1));
-  // An animation is not re-encoded, because that would keep only its first frame.
-  if ((metadata.pages ?? 1) > 1) return overwriteInPlace();
-  const cleanedContent = await convertPicture(content, (picture) =>
-    // At quality 92, re-encoding a JPEG causes no visible loss.
-    (type === "image/jpeg" ? picture.jpeg({ quality: 92 }) : picture).keepIccProfile(),
-  );
-  // Re-encoding fails if the file is truncated or has too many pixels. The metadata is then overwritten in place.
-  return cleanedContent ?? overwriteInPlace();
-}
+export const readMetadata = async (content: Buffer): Promise<Metadata | undefined> =>
+  loadSharp()(content, { limitInputPixels: false, failOn: "none" })
+    .metadata()
+    .catch(() => undefined);

@@ -10,11 +10,15 @@ import type { Doc, SessionCollection } from "#backbone/support";
 /** The default chunk size of GridFS, in bytes. */
 const CHUNK_SIZE = 255 * 1024;
 
+/** The GridFS metadata of a file that has no hidden data. A migration cleans the files that lack them. */
+export const CLEANED = { isCleaned: true };
+
 interface FileDoc extends Doc {
   length: number;
   chunkSize: number;
   uploadDate: Date;
   filename: string;
+  metadata?: object;
 }
 interface ChunkDoc extends Doc {
   files_id: string;
@@ -26,6 +30,7 @@ export interface NewFile {
   id: string;
   name: string;
   content: Buffer;
+  metadata?: object;
 }
 
 /** The parts of a transaction that are needed to write files. */
@@ -48,12 +53,13 @@ export function createFileStore(bucketName: string): FileStore {
       if (files.length === 0) return;
       const uploadDate = tx.now;
       await tx.collection<FileDoc>(FILES).insertMany(
-        files.map(({ id: _id, name: filename, content: { length } }) => ({
+        files.map(({ id: _id, name: filename, content: { length }, metadata }) => ({
           _id,
           length,
           chunkSize: CHUNK_SIZE,
           uploadDate,
           filename,
+          ...(metadata && { metadata }),
         })),
       );
       await tx.collection<ChunkDoc>(CHUNKS).insertMany(files.flatMap(toChunkDocs));

@@ -7,7 +7,7 @@ import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const MB = 1024 * 1024;
-const JPEG_HEAD = Buffer.from("ffd8ffe000104a46494600010100000100010000", "hex");
+const PDF_HEAD = Buffer.from("%PDF-1.7\n");
 const ZIP = Buffer.from("504b0304140000000800", "hex");
 const ELF = Buffer.concat([Buffer.from("7f454c4602010100", "hex"), Buffer.alloc(100)]);
 const SVG = Buffer.from(
@@ -62,12 +62,12 @@ describe("attachments", () => {
     });
 
   it("a 10 MB file downloads unchanged, with the type detected from its bytes and with sandboxing headers", async () => {
-    const content = Buffer.concat([JPEG_HEAD, randomBytes(10 * MB - JPEG_HEAD.length)]);
+    const content = Buffer.concat([PDF_HEAD, randomBytes(10 * MB - PDF_HEAD.length)]);
     const made = await upload(content, "Küche (1)'s.png");
     const sha256 = createHash("sha256").update(content).digest("hex");
     expect(made).toMatchObject({
       status: 201,
-      body: { type: "image/jpeg", bytes: 10 * MB, sha256 },
+      body: { type: "application/pdf", bytes: 10 * MB, sha256 },
     });
     expect(made.headers.get("location")).toBe(
       `/api/v1/tickets/${ticketId}/attachments/${made.body.id}`,
@@ -75,9 +75,9 @@ describe("attachments", () => {
     const answer = await download(manager, made.body.id);
     expect(answer.status).toBe(200);
     expect(Object.fromEntries(answer.headers)).toMatchObject({
-      "content-type": "image/jpeg",
+      "content-type": "application/pdf",
       "content-length": String(10 * MB),
-      "content-disposition": "attachment; filename*=UTF-8''K%C3%BCche%20%281%29%27s.jpg",
+      "content-disposition": "attachment; filename*=UTF-8''K%C3%BCche%20%281%29%27s.pdf",
       "content-security-policy": "default-src 'none'; frame-ancestors 'none'; sandbox",
       "x-content-type-options": "nosniff",
     });
@@ -100,7 +100,7 @@ describe("attachments", () => {
     ["nothing", () => upload(Buffer.alloc(0)), 400, "MALFORMED_BODY"],
     [
       "more than 10 MB",
-      () => upload(Buffer.concat([JPEG_HEAD, Buffer.alloc(10 * MB)])),
+      () => upload(Buffer.concat([PDF_HEAD, Buffer.alloc(10 * MB)])),
       413,
       "BODY_TOO_LARGE",
     ],

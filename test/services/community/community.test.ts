@@ -1,13 +1,21 @@
 /** Tests the community service: posts, private messages, photos and moderation. */
+
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { PNG } from "#harness/product";
 import schema from "../../../services/community/community.service.ts";
+import { fileCleaning } from "../../../services/community/migrations/clean-files.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
 import { residentVerified, userCreated } from "../../support/services/events.ts";
 import { setUpService } from "../../support/services/service.ts";
+import {
+  cleanStoredFiles,
+  DIRTY_PNG,
+  makeDirty,
+  readStoredFile,
+} from "../../support/services/stored-files.ts";
 
 const [buildingId, unitId] = [newId(), newId()];
 const home = { buildingId, unitId, since: "2020-01-01T00:00:00.000Z" };
@@ -192,6 +200,59 @@ it("only its author adds files to a post, up to ten in all", async () => {
   await expect(add(ann, others)).rejects.toMatchObject({ code: "POST_FILES_FULL" });
   await community.as(ann)("community.deleteFile", { id: first });
   expect((await add(ann, others)).files.map((file) => file.id)).toEqual(others);
+});
+
+it("a migration cleans the stored files, also shared ones, and keeps and lists a file that it can't clean", async () => {
+  const upload = async () =>
+    (
+      await community.as(ann)(
+        "community.createFile",
+        { name: "a.png", sha256: hash("sha256", PNG) },
+        { stream: Readable.from([PNG]) },
+      )
+    ).id;
+  const [damagedId, sharedId, copyId] = [await upload(), await upload(), newId()];
+  const { id } = await community.as(ann)("community.createPost", {
+    buildingId,
+    title: "A chair",
+    body: "For sale.",
+    fileIds: [sharedId],
+  });
+  const [records, posts] = [
+    community.db.collection("content_files"),
+    community.db.collection("posts"),
+  ];
+  const damaged = DIRTY_PNG.subarray(0, 12);
+  await makeDirty(community, "content_files", damagedId, { content: damaged });
+  await makeDirty(community, "content_files", sharedId);
+  await posts.updateOne({ _id: id }, { $set: { "files.0.bytes": DIRTY_PNG.length } });
+  const shared = await records.findOne({ _id: sharedId });
+  await records.insertOne({ ...shared, _id: copyId, contentId: sharedId, subject: null });
+  await cleanStoredFiles(community, "community", fileCleaning);
+
+  expect(await readStoredFile(community, sharedId)).toEqual(PNG);
+  for (const _id of [sharedId, copyId])
+    expect(await records.findOne({ _id })).toMatchObject({
+      bytes: PNG.length,
+      sha256: hash("sha256", PNG),
+    });
+  expect((await posts.findOne({ _id: id })).files).toMatchObject([{ bytes: PNG.length }]);
+  expect(await readStoredFile(community, damagedId)).toEqual(damaged);
+
+  // The second run cleans what an old node has stored in the meantime, and does not list the damaged file again.
+  const lateId = await upload();
+  await makeDirty(community, "content_files", lateId);
+  await cleanStoredFiles(community, "community", fileCleaning);
+  expect(await readStoredFile(community, lateId)).toEqual(PNG);
+  const { items } = await community.as(newActor("admin"))("community.failedJobs.list", {
+    status: "open",
+  });
+  expect(items).toMatchObject([
+    {
+      kind: "clean-files",
+      error: { code: "FILE_NOT_CLEANED", message: expect.stringContaining(damagedId) },
+    },
+  ]);
 });
 
 it("a moderator's note on a hidden comment is shown only to its author, and is erased with her account", async () => {

@@ -1,4 +1,6 @@
 /** Tests the marketplace service: accepted offers, their payments, and listings. */
+
+import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { expect, it } from "@jest/globals";
 import { newId, UnavailableError } from "#backbone/basics";
@@ -9,12 +11,22 @@ import {
   photos,
 } from "../../../services/marketplace/listings/photos.ts";
 import schema from "../../../services/marketplace/marketplace.service.ts";
+import {
+  documentCleaning,
+  photoCleaning,
+} from "../../../services/marketplace/migrations/clean-files.ts";
 import { eraseProviderTexts } from "../../../services/marketplace/migrations/erase-provider-texts.ts";
 import { noteDecidedDisputes } from "../../../services/marketplace/migrations/note-decided-disputes.ts";
 import { listings } from "../../../services/marketplace/repository.ts";
 import { newActor, newResident, newUser } from "../../support/services/actors.ts";
 import { paymentSucceeded } from "../../support/services/events.ts";
 import { setUpService } from "../../support/services/service.ts";
+import {
+  cleanStoredFiles,
+  DIRTY_PNG,
+  makeDirty,
+  readStoredFile,
+} from "../../support/services/stored-files.ts";
 
 const [buildingId, unitId] = [newId(), newId()];
 const market = await setUpService(schema, {
@@ -38,6 +50,36 @@ await market.as(newActor("manager", buildingId))("marketplace.verifyProvider", {
   id: provider.id,
 });
 const listing = await asPat("marketplace.createListing", WINDOW_CLEANING);
+
+it.each([
+  ["createPhoto", { id: listing.id }, "photos", "files", photoCleaning],
+  [
+    "createDocument",
+    { id: provider.id, kind: "insurance" },
+    "documents",
+    "document_files",
+    documentCleaning,
+  ],
+])(
+  "%s stores a picture without hidden data, and a migration cleans an earlier one",
+  async (action, params, collection, bucket, cleaning) => {
+    const { id } = await asPat(
+      `marketplace.${action}`,
+      { ...params, name: "a.png", sha256: hash("sha256", DIRTY_PNG) },
+      { stream: Readable.from([DIRTY_PNG]) },
+    );
+    const read = async () => [
+      await readStoredFile(market, id, bucket),
+      await market.db.collection(collection).findOne({ _id: id }),
+    ];
+    const cleaned = [PNG, { bytes: PNG.length, sha256: hash("sha256", PNG) }];
+    expect(await read()).toMatchObject(cleaned);
+    await makeDirty(market, collection, id, { bucket });
+    await cleanStoredFiles(market, "marketplace", cleaning);
+    expect(await read()).toMatchObject(cleaned);
+    await market.db.collection(collection).deleteOne({ _id: id });
+  },
+);
 
 async function acceptOffer(inHours: number): Promise<string> {
   const { id } = await asAnn("marketplace.createQuote", {

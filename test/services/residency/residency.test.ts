@@ -1,15 +1,19 @@
 /** Tests the residency service: claims, residencies, document texts, and the search for households. */
+
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
+import { PNG } from "#harness/product";
 import { drawPdf } from "#shared/documents/pdf";
 import { documents } from "../../../services/residency/documents/store.ts";
+import { documentCleaning } from "../../../services/residency/migrations/clean-files.ts";
 import { reextractOutdatedTexts } from "../../../services/residency/migrations/paragraphs.ts";
 import { ensureVerifiedAt } from "../../../services/residency/migrations/verified-at.ts";
 import schema from "../../../services/residency/residency.service.ts";
 import { newActor, newUser } from "../../support/services/actors.ts";
 import { setUpService } from "../../support/services/service.ts";
+import { cleanStoredFiles, makeDirty } from "../../support/services/stored-files.ts";
 
 const residency = await setUpService(schema, {
   answers: {
@@ -39,6 +43,29 @@ it("a request to join a flat is verified immediately if it includes the flat's c
   expect(await residency.published("resident.verified", { userId })).toMatchObject([
     { unitId, method: "code" },
   ]);
+});
+
+it("a migration removes the hidden data from a stored document", async () => {
+  const sha256 = hash("sha256", PNG);
+  const { id } = await asAdmin(
+    "residency.createDocument",
+    { id: buildingId, title: "Plan", kind: "other", name: "plan.png", sha256 },
+    { stream: Readable.from([PNG]) },
+  );
+  const { file } = await residency.db.collection("documents").findOne({ _id: id });
+  const fields = await makeDirty(residency, "document_files", file.id);
+  await residency.db
+    .collection("documents")
+    .updateOne(
+      { _id: id },
+      { $set: { "file.bytes": fields.bytes, "file.sha256": fields.sha256 } },
+    );
+  await cleanStoredFiles(residency, "residency", documentCleaning);
+  const cleaned = { bytes: PNG.length, sha256 };
+  expect((await asAdmin("residency.getDocument", { id })).file).toMatchObject(cleaned);
+  expect(
+    await residency.db.collection("document_files").findOne({ _id: file.id }),
+  ).toMatchObject(cleaned);
 });
 
 it("a migration estimates when a residency was verified, unless that time is stored", async () => {

@@ -1,4 +1,5 @@
 /** Tests the tickets service: reporting, reopening, merging, exports, and the detection of emergencies. */
+
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
@@ -6,11 +7,17 @@ import { parse } from "csv-parse/sync";
 import { DAY_MS, newId, UnavailableError } from "#backbone/basics";
 import { PNG } from "#harness/product";
 import { MAX_ROWS } from "../../../services/tickets/desk/page.ts";
+import { attachmentCleaning } from "../../../services/tickets/migrations/clean-files.ts";
 import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
 import { eraseCallersOfDeletedReporters } from "../../../services/tickets/migrations/erase-callers.ts";
 import schema from "../../../services/tickets/tickets.service.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
 import { setUpService } from "../../support/services/service.ts";
+import {
+  cleanStoredFiles,
+  makeDirty,
+  readStoredFile,
+} from "../../support/services/stored-files.ts";
 
 const [buildingId, unitId] = [newId(), newId()];
 const membership = {
@@ -43,6 +50,22 @@ const report = (fields = {}) =>
     description: "It drips.",
     ...fields,
   });
+
+it("a migration removes the hidden data from a stored attachment", async () => {
+  const { id } = await report();
+  const sha256 = hash("sha256", PNG);
+  const photo = await tickets.as(ann)(
+    "tickets.createAttachment",
+    { id, name: "tap.png", sha256 },
+    { stream: Readable.from([PNG]) },
+  );
+  await makeDirty(tickets, "attachments", photo.id);
+  await cleanStoredFiles(tickets, "tickets", attachmentCleaning);
+  expect(await readStoredFile(tickets, photo.id)).toEqual(PNG);
+  expect((await tickets.as(ann)("tickets.listAttachments", { id })).items).toMatchObject([
+    { bytes: PNG.length, sha256 },
+  ]);
+});
 
 it("a resident's report creates an open ticket and publishes ticket.created", async () => {
   const { id: ticketId, status, number } = await report();

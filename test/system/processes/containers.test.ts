@@ -206,13 +206,10 @@ describe("containers", () => {
     const about = { unitId, category: "other", title: "A tap", description: "It drips." };
     const ticket = await rest.ok(201, rest.as(person).post("/tickets", about));
     const path = `/tickets/${ticket.body.id}/attachments`;
-    const content = Buffer.concat([
-      Buffer.from("ffd8ffe000104a46494600010100000100010000", "hex"),
-      randomBytes(3_000_000),
-    ]);
+    const content = Buffer.concat([Buffer.from("%PDF-1.7\n"), randomBytes(3_000_000)]);
     const attachment = await rest.ok(
       201,
-      rest.as(person).call("POST", `${path}?name=a.jpg`, content),
+      rest.as(person).call("POST", `${path}?name=a.pdf`, content),
     );
     const headers = { authorization: `Bearer ${manager.token}` };
     const answer = await fetch(`${rest.url}/api/v1${path}/${attachment.body.id}`, {

@@ -1,13 +1,27 @@
-/** Tests attachments: file names, byte ranges, signed links and the removal of metadata. */
+/** Tests attachments: file names and types, byte ranges, signed links and the removal of metadata. */
+
+import { crc32 } from "node:zlib";
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
 import { newId } from "#backbone/basics";
+import { detectType } from "#shared/files/detect-type";
 import { withMatchingExtension } from "#shared/files/file-name";
 import { createFileToken, readFileToken } from "#shared/files/links";
-import { removeMetadata, resizePicture } from "#shared/files/pictures";
+import { removeMetadata } from "#shared/files/metadata/remove-metadata";
+import { stripFile } from "#shared/files/metadata/strip";
+import { resizePicture } from "#shared/files/pictures";
 import { parseRange } from "#shared/files/serve";
 import { codeOf } from "../../support/code-of.ts";
 import { HEIC } from "../../support/heic.ts";
+import {
+  box,
+  buildFragmentedVideo,
+  buildVideo,
+  FRAMES,
+  int,
+  SECRET,
+  SOUND,
+} from "../../support/media.ts";
 
 it.each([
   ["Plan 3.OG", "Plan 3.OG.png"],
@@ -20,6 +34,19 @@ it.each([
   [".exe", "file.png"],
 ])('a PNG uploaded as "%s" is stored as "%s"', (uploadedName, storedName) => {
   expect(withMatchingExtension(uploadedName, "png")).toBe(storedName);
+});
+
+describe("a PDF whose header is not at its start", () => {
+  const pdf = "%PDF-1.4\n1 0 obj\n<<>>\nendobj\nstartxref\n9\n%%EOF\n";
+  it.each([
+    [`\r\n${pdf}`, "application/pdf"],
+    [`\ufeff${pdf}`, "application/pdf"],
+    [`Notice: undefined index in bill.php\n${pdf}`, "application/pdf"],
+    [`${" ".repeat(1_024)}${pdf}`, undefined],
+    ["Your scanner's files begin with %PDF-1.4, and end with %%EOF", undefined],
+  ])("is recognised only if readers open it (%#)", async (text, type) => {
+    expect((await detectType(Buffer.from(text)))?.mime).toBe(type);
+  });
 });
 
 describe("Range header", () => {
@@ -117,22 +144,24 @@ describe("photo metadata", () => {
       const { orientation } = await sharp(cleaned, {
         limitInputPixels: false,
       }).metadata();
-      expect([cleaned.length, orientation]).toEqual([original.length, 6]);
+      expect(orientation).toBe(6);
     }
     await expect(resizePicture(large, { width: 9, height: 9 }, "png")).rejects.toThrow(
       "at most 100 megapixels",
     );
   });
 
-  it("leaves a picture without metadata and a broken file unchanged, and rejects resizing a broken file", async () => {
+  it("leaves a picture without metadata unchanged, and rejects a broken file", async () => {
     const plain = await sharp({
       create: { width: 9, height: 9, channels: 3, background: "red" },
     })
       .png()
       .toBuffer();
-    expect(await removeMetadata(plain, "image/png")).toBe(plain);
+    expect(await removeMetadata(plain, "image/png")).toEqual(plain);
     const broken = Buffer.from("ffd8ffe0rubbish", "latin1");
-    expect(await removeMetadata(broken, "image/jpeg")).toBe(broken);
+    await expect(removeMetadata(broken, "image/jpeg")).rejects.toMatchObject({
+      code: "PICTURE_UNREADABLE",
+    });
     await expect(
       resizePicture(broken, { width: 9, height: 9 }, "png"),
     ).rejects.toMatchObject({
@@ -163,16 +192,13 @@ describe("metadata in files from phones", () => {
     ] as const) {
       expect(picture.includes("Camera")).toBe(true);
       const cleaned = await removeMetadata(picture, type);
-      expect([cleaned.includes("Camera"), cleaned.length]).toEqual([
-        false,
-        picture.length,
-      ]);
+      expect(cleaned.includes("Camera")).toBe(false);
       const [before, after] = [
         await sharp(picture).metadata(),
         await sharp(cleaned).metadata(),
       ];
       expect([after.width, after.height]).toEqual([before.width, before.height]);
-      expect(after.exif?.subarray(14).some((byte) => byte !== 0)).toBe(false);
+      expect(after.exif).toBeUndefined();
     }
     expect(
       await sharp(await removeMetadata(avif, "image/avif"))
@@ -186,14 +212,139 @@ describe("metadata in files from phones", () => {
     });
   });
 
-  it("zeroes the location in a video and changes nothing else", async () => {
-    const video = Buffer.from(
-      "moov \u00a9xyz+52.5200+013.4050+034.500/ mdat +1.5 -2/",
+  it.each([
+    ["in a box of its own", box("mpvd", buildVideo())],
+    ["as a second file", buildVideo()],
+    ["as bytes that form no box", Buffer.from(`\0\0\0\x02${SECRET}`)],
+  ])("removes what is appended to a HEIC photo %s", (_, appended) => {
+    expect(stripFile(Buffer.concat([HEIC, appended]), "image/heic")).toEqual(
+      stripFile(HEIC, "image/heic"),
+    );
+  });
+
+  it("removes a second picture from an AVIF file, but keeps a plane for transparency", async () => {
+    const create = { width: 16, height: 16, channels: 4, background: "#f008" } as const;
+    const transparent = await sharp({ create }).avif({ effort: 0 }).toBuffer();
+    const cleaned = stripFile(transparent, "image/avif");
+    expect(await sharp(cleaned).raw().toBuffer()).toEqual(
+      await sharp(transparent).raw().toBuffer(),
+    );
+    const withThumbnail = Buffer.from(
+      transparent.toString("latin1").replace("auxl", "thmb"),
       "latin1",
     );
-    const cleaned = await removeMetadata(video, "video/mp4");
-    expect(cleaned.toString("latin1")).toBe(
-      "moov \u00a9xyz+00.0000+000.0000+000.000/ mdat +1.5 -2/",
-    );
+    const countPictures = (file: Buffer) =>
+      file.toString("latin1").split("av01").length - 1;
+    expect(
+      [withThumbnail, stripFile(withThumbnail, "image/avif")].map(countPictures),
+    ).toEqual([2, 1]);
+  });
+});
+
+describe("pictures that are not encoded again", () => {
+  const insert = (file: Buffer, position: number, part: Buffer) =>
+    Buffer.concat([file.subarray(0, position), part, file.subarray(position)]);
+  const jpegSegment = (marker: number) =>
+    Buffer.concat([Buffer.of(0xff, marker, 0, SECRET.length + 2), Buffer.from(SECRET)]);
+  const hide = {
+    jpeg: (file: Buffer) =>
+      insert(file, 2, Buffer.concat([0xfe, 0xe2, 0xeb].map(jpegSegment))),
+    png(file: Buffer) {
+      const chunk = Buffer.from(`prVt${SECRET}`);
+      return insert(
+        file,
+        33,
+        Buffer.concat([int(SECRET.length), chunk, int(crc32(chunk))]),
+      );
+    },
+    gif: (file: Buffer) =>
+      insert(
+        file,
+        file.indexOf("!\xf9", 0, "latin1"),
+        Buffer.from(`!\xfe${String.fromCharCode(SECRET.length)}${SECRET}\0`, "latin1"),
+      ),
+    webp(file: Buffer) {
+      const longer = Buffer.concat([
+        file,
+        Buffer.from("note"),
+        int(SECRET.length).reverse(),
+        Buffer.from(SECRET),
+      ]);
+      longer.writeUInt32LE(longer.length - 8, 4);
+      return longer;
+    },
+  };
+  const show = async (file: Buffer) => {
+    const picture = sharp(file, { animated: true, failOn: "none" });
+    const { icc, orientation = 1, pages, delay, loop } = await picture.metadata();
+    return {
+      icc,
+      orientation,
+      pages,
+      delay,
+      loop,
+      pixels: await picture.raw().toBuffer(),
+    };
+  };
+
+  it.each([
+    ["jpeg", { progressive: true }, 1],
+    ["png", {}, 1],
+    ["gif", { loop: 3, delay: [50, 70] }, 2],
+    ["webp", { loop: 3, delay: [50, 70] }, 2],
+  ] as const)(
+    "a %s file keeps only its pixels, colours, orientation and animation",
+    async (format, options, pages) => {
+      const pixels = Buffer.from(
+        Array.from({ length: 16 * 32 * 3 }, (_, index) => (index * index) % 251),
+      );
+      const raw = { width: 16, height: 32, channels: 3, pageHeight: 32 / pages } as const;
+      const picture = await sharp(pixels, { raw })
+        .withExif({ IFD0: { Make: SECRET } })
+        .withXmp(`<x:xmpmeta xmlns:x="adobe:ns:meta/">${SECRET}</x:xmpmeta>`)
+        .withMetadata({ orientation: 3, icc: "p3" })
+        .toFormat(format, options)
+        .toBuffer();
+      const original = Buffer.concat([hide[format](picture), buildVideo()]);
+      const before = await show(original);
+      const cleaned = stripFile(original, `image/${format}`, before.orientation);
+      expect([cleaned.includes(SECRET), cleaned.includes(FRAMES)]).toEqual([
+        false,
+        false,
+      ]);
+      expect(await show(cleaned)).toEqual(before);
+      expect([before.orientation, before.pages ?? 1]).toEqual([
+        format === "gif" ? 1 : 3,
+        pages,
+      ]);
+    },
+  );
+});
+
+describe("videos", () => {
+  it.each([
+    ["an ordinary video", buildVideo()],
+    ["a video with its tables first", buildVideo({ hasTablesFirst: true })],
+    ["a QuickTime video with uncompressed sound", buildVideo({ hasOldSound: true })],
+    ["a fragmented video", buildFragmentedVideo()],
+  ])("%s keeps its picture and sound in place, and loses everything else", (_, video) => {
+    const cleaned = stripFile(video, "video/mp4");
+    expect([video.includes(SECRET), cleaned.includes(SECRET)]).toEqual([true, false]);
+    for (const part of [FRAMES, SOUND])
+      expect(cleaned.indexOf(part)).toBe(video.indexOf(part));
+    for (const part of ["rotation", "colours", "edits"])
+      expect(cleaned.includes(part)).toBe(true);
+    expect(cleaned.includes("when")).toBe(false);
+    expect(stripFile(cleaned, "video/mp4")).toEqual(cleaned);
+  });
+
+  it.each([
+    ["whose tables are cut off", buildVideo().subarray(0, 200)],
+    [
+      "whose samples lie outside of its media box",
+      Buffer.from(buildVideo().toString("latin1").replace("mdat", "junk"), "latin1"),
+    ],
+  ])("rejects a video %s", (_, video) => {
+    expect(codeOf(() => stripFile(video, "video/mp4"))).toBe("VIDEO_UNREADABLE");
   });
 });
