@@ -4,7 +4,8 @@ import { formatTimeAgo } from "../language/format.ts";
 import { useBuilding } from "../shell/person.ts";
 import { PagedList } from "../ui/loaded.tsx";
 import { Row, Rows } from "../ui/page.tsx";
-import { PeoplePage } from "./parts.tsx";
+import { PartnerRequestRows } from "./partner.tsx";
+import { MovedOutNote, PeoplePage } from "./parts.tsx";
 import { relations, t } from "./words.ts";
 
 export default function Claims(): VNode {
@@ -15,28 +16,21 @@ export default function Claims(): VNode {
       .data ?? [];
   return (
     <PeoplePage>
-      {partnerRequests.length > 0 && (
-        <Rows>
-          {partnerRequests.map(({ id, claimant, unitName, partnerRequest }) => (
-            <Row key={id} title={partnerRequest?.name} href={`/app/residencies/${id}`}>
-              {unitName} · {t.askedBy({ name: claimant?.displayName ?? t.nameless })}
-            </Row>
-          ))}
-        </Rows>
-      )}
+      {partnerRequests.length > 0 && <PartnerRequestRows requests={partnerRequests} />}
       <PagedList
         query={claims}
         empty={partnerRequests.length > 0 ? t.noOtherClaims : t.noClaims}
       >
         {(items) => (
           <Rows>
-            {items.map(({ id, claimant, unitName, relation, createdAt }) => (
+            {items.map(({ id, claimant, unitName, relation, createdAt, movedOut }) => (
               <Row
                 key={id}
                 title={claimant?.displayName ?? t.nameless}
                 href={`/app/residencies/${id}`}
               >
                 {unitName} · {relations[relation]} · {formatTimeAgo(createdAt)}
+                <MovedOutNote movedOut={movedOut} />
               </Row>
             ))}
           </Rows>

@@ -8,7 +8,7 @@ import { TextArea } from "../ui/fields.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
 import { CorrectLastDay, MoveOut, MoveToFlat, toLeaver, useStaying } from "./leaving.tsx";
-import { FirstDayField, RelationField, readRelation } from "./parts.tsx";
+import { FirstDayField, MovedOutNote, RelationField, readRelation } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export function ResidencyActions({ residency }: { residency: Residency }): VNode | null {
@@ -28,6 +28,7 @@ export function ResidencyActions({ residency }: { residency: Residency }): VNode
             })
           }
         >
+          <MovedOutNote movedOut={residency.movedOut} />
           <p>{t.confirmHelp}</p>
           <FirstDayField />
         </DialogButton>

@@ -14,6 +14,7 @@ import { OpenCodes, PrintCodes } from "./codes.tsx";
 import { EditFlat, fromHundredths } from "./flat-forms.tsx";
 import { type FlatIds, FlatRecords } from "./flat-records.tsx";
 import { LostPayers } from "./lost-payers.tsx";
+import { PartnerRequestRows } from "./partner.tsx";
 import { describeStay, StatusBadge } from "./parts.tsx";
 import { AddPerson, PersonRow } from "./person.tsx";
 import { RemoveFlat, RestoreFlat } from "./removal.tsx";
@@ -80,6 +81,7 @@ export default function Flat({ buildingId, unitId }: FlatIds): VNode {
                   ) : (
                     <EmptyState>{t.nobody}</EmptyState>
                   )}
+                  <PartnerRequests {...flatIds} />
                   <ClaimsAndFormerResidents {...flatIds} />
                   {flat && <OpenCodes flat={flat} />}
                 </div>
@@ -129,6 +131,18 @@ function KeyFigures({
         ))}
       </dl>
     </Card>
+  );
+}
+
+function PartnerRequests(flatIds: FlatIds): VNode | null {
+  const query = { ...flatIds, withPartnerRequest: true };
+  const requests = useAllPages("/residencies", { query }).data;
+  if (!requests?.length) return null;
+  return (
+    <>
+      <h2 class="h5 mt-4">{t.partnerRequests}</h2>
+      <PartnerRequestRows requests={requests} />
+    </>
   );
 }
 

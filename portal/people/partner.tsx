@@ -4,10 +4,11 @@ import { api, type Residency } from "../api/api.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
-import { Card } from "../ui/page.tsx";
+import { Card, Row, Rows } from "../ui/page.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
+import { StatusBadge } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export function PartnerRequest({
@@ -24,7 +25,7 @@ export function PartnerRequest({
         title={t.askForPartner}
         submit={common.send}
         draft={`partner/${id}`}
-        explain={explain}
+        explain={{ ...explain, CONTACT_EXISTS: t.partnerListed }}
         onSubmit={({ text }) =>
           api.post("/residencies/{id}/partner-request", {
             path,
@@ -37,12 +38,17 @@ export function PartnerRequest({
         <Field name="email" label={t.email} type="email" />
       </DialogButton>
     ) : null;
-  async function confirm(email: string): Promise<void> {
+  const partner = partnerRequest;
+  async function confirm(): Promise<void> {
     await api.post("/residencies/{id}/partner-request/confirm", {
       path,
-      body: { email },
+      body: { email: partner.email },
     });
-    showToast(t.sent({ count: 1 }));
+    showToast(t.partnerInvited(partner));
+  }
+  async function drop(): Promise<void> {
+    await api.delete("/residencies/{id}/partner-request", { path });
+    if (isManager) showToast(t.partnerRejected(partner));
   }
   return (
     <Card>
@@ -51,20 +57,28 @@ export function PartnerRequest({
       </p>
       <div class="d-flex flex-wrap gap-2">
         {isManager && (
-          <ActionButton
-            kind="primary"
-            explain={explain}
-            onClick={() => confirm(partnerRequest.email)}
-          >
+          <ActionButton kind="primary" explain={explain} onClick={confirm}>
             {t.confirm}
           </ActionButton>
         )}
-        <ActionButton
-          onClick={() => api.delete("/residencies/{id}/partner-request", { path })}
-        >
-          {isManager ? t.reject : t.withdraw}
-        </ActionButton>
+        <ActionButton onClick={drop}>{isManager ? t.reject : t.withdraw}</ActionButton>
       </div>
     </Card>
   );
 }
+
+/** Lists the requests for a partner that wait in a building, or in one of its flats. */
+export const PartnerRequestRows = ({ requests }: { requests: Residency[] }): VNode => (
+  <Rows>
+    {requests.map(({ id, claimant, unitName, partnerRequest }) => (
+      <Row
+        key={id}
+        title={partnerRequest?.name}
+        href={`/app/residencies/${id}`}
+        aside={<StatusBadge status="pending" />}
+      >
+        {unitName} · {t.askedBy({ name: claimant?.displayName ?? t.nameless })}
+      </Row>
+    ))}
+  </Rows>
+);

@@ -109,3 +109,18 @@ export const LastDayField = ({ initial }: { initial: string | null }): VNode => 
     initial={initial ?? ""}
   />
 );
+
+/** Warns a manager that a request to join comes from a former resident of the flat. */
+export function MovedOutNote({
+  movedOut,
+}: {
+  movedOut: Residency["movedOut"];
+}): VNode | null {
+  if (!movedOut) return null;
+  const text = movedOut.isCertain ? t.hasMovedOut : t.mayHaveMovedOut;
+  return (
+    <strong class="d-block my-2 text-warning-emphasis">
+      {text({ day: formatDay(movedOut.lastDay) })}
+    </strong>
+  );
+}

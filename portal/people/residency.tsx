@@ -18,7 +18,13 @@ import { Card, FactList, Page, Row, Rows } from "../ui/page.tsx";
 import { ResidencyActions } from "./decisions.tsx";
 import { MoveOut, toLeaver } from "./leaving.tsx";
 import { PartnerRequest } from "./partner.tsx";
-import { describeStay, flatHref, getOccupantName, StatusBadge } from "./parts.tsx";
+import {
+  describeStay,
+  flatHref,
+  getOccupantName,
+  MovedOutNote,
+  StatusBadge,
+} from "./parts.tsx";
 import { relations, statusHints, t } from "./words.ts";
 
 export default function ResidencyView({ id }: { id: string }): VNode {
@@ -50,6 +56,7 @@ export default function ResidencyView({ id }: { id: string }): VNode {
                 <StatusBadge status={residency.status} />{" "}
                 {!isManager && statusHints[residency.status]}
               </p>
+              <MovedOutNote movedOut={residency.movedOut} />
               <FactList
                 facts={[
                   [
@@ -66,6 +73,7 @@ export default function ResidencyView({ id }: { id: string }): VNode {
                   ],
                   [t.firstDay, residency.from && formatDay(residency.from)],
                   [t.lastDay, residency.to && formatDay(residency.to)],
+                  [t.partners, residency.partners?.map(({ name }) => name).join(", ")],
                   [t.reason, residency.reason],
                 ]}
               />
@@ -77,6 +85,7 @@ export default function ResidencyView({ id }: { id: string }): VNode {
                 )}
               </div>
             </Card>
+            {isManager && <UnconfirmedFirstDay residency={residency} />}
             <PartnerRequest residency={residency} isManager={isManager} />
             {isManager && residency.status === "pending" && (
               <ListedOccupants residency={residency} />
@@ -85,6 +94,24 @@ export default function ResidencyView({ id }: { id: string }): VNode {
         )}
       </WhenLoaded>
     </Page>
+  );
+}
+
+function UnconfirmedFirstDay({
+  residency: { id, from, isFirstDayUnconfirmed },
+}: {
+  residency: Residency;
+}): VNode | null {
+  if (!from || !isFirstDayUnconfirmed) return null;
+  return (
+    <Card>
+      <p>{t.firstDayUnconfirmed({ day: formatDay(from) })}</p>
+      <ActionButton
+        onClick={() => api.patch("/residencies/{id}", { path: { id }, body: { from } })}
+      >
+        {t.confirmFirstDay}
+      </ActionButton>
+    </Card>
   );
 }
 

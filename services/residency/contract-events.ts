@@ -1,10 +1,10 @@
 /**
  * Declares the events that the residency service publishes. They contain no join codes, e-mail addresses or names of
- * people, except in free text that a manager has written.
+ * people, except in free text that a manager or a resident has written.
  */
 import Type from "typebox";
 import { event } from "#shared/contract";
-import { Id, nullable, oneOf, Time } from "#shared/fields";
+import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { documentEvents } from "./documents/contract.ts";
 import { MethodSchema, RelationSchema, ResidencyStatusSchema } from "./schemas.ts";
 
@@ -110,11 +110,15 @@ export const events = {
   }),
   // A resident asks the managers to add a partner. The event has neither the partner's name nor their address.
   "partner_request.created": event({ ...residency, unitName: Type.String(), version }),
-  "partner_request.closed": event({
-    ...residency,
-    outcome: oneOf("confirmed", "rejected", "withdrawn"),
-    ...actorAndVersion,
-  }),
+  "partner_request.closed": event(
+    {
+      ...residency,
+      outcome: oneOf("confirmed", "rejected", "withdrawn"),
+      partnerName: Type.Optional(nullable(Type.String())),
+      ...actorAndVersion,
+    },
+    { personal: { of: "userId", blank: { partnerName: null } } },
+  ),
   "residency.created": event({
     ...residency,
     unitName,
@@ -161,6 +165,12 @@ export const events = {
     timeZone: Type.Optional(Type.String({ description: "The building's time zone." })),
     relation: RelationSchema,
     method: MethodSchema,
+    interruptedAt: Type.Optional(
+      described(
+        Time,
+        "Set if this undoes a move-out: when the person had lost their access.",
+      ),
+    ),
     ...actorAndVersion,
   }),
   "resident.unverified": event(

@@ -161,7 +161,7 @@ export function publishApproved(
   unit: UnitDoc,
   timeZone: string,
 ): void {
-  const { relation, method, userId, buildingId, status, from } = residency;
+  const { relation, method, userId, buildingId, status, from, interruptedAt } = residency;
   if (status === "upcoming" && from) {
     tx.publish(
       "residency.planned",
@@ -176,6 +176,7 @@ export function publishApproved(
     timeZone,
     relation,
     method: method ?? "review",
+    ...(interruptedAt && { interruptedAt: interruptedAt.toISOString() }),
   };
   tx.publish("resident.verified", verifiedPayload, aggregateOf(residency));
   const assignedPayload = {

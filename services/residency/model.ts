@@ -150,8 +150,15 @@ export interface ResidencyDoc extends ResourceDoc {
    */
   from?: string | null;
   to?: string | null;
-  /** When the residency got the status `verified`. Every residency with that status has the field. */
+  /** The first day that a manager has entered or confirmed for this very person. It counts while it equals `from`. */
+  confirmedFrom?: string | null;
+  /**
+   * When the residency, or the one that it replaces, got the status `verified`. Every residency with that status has the
+   * field.
+   */
   verifiedAt?: Date;
+  /** If this residency replaces one that had ended by mistake: when that one ended. */
+  interruptedAt?: Date;
   /**
    * True if this residency has ended only technically, and the person still owns or rents the unit. This has two
    * causes:
@@ -213,7 +220,7 @@ export function changeStatus(
   return {
     ...rest,
     ...(ACTIVE_STATUSES.includes(to) && live !== undefined && { live }),
-    ...(to === "verified" && { verifiedAt: now }),
+    ...(to === "verified" && { verifiedAt: rest.verifiedAt ?? now }),
     ...(!ACTIVE_STATUSES.includes(to) && rest.partnerRequest && { partnerRequest: null }),
     status: to,
     method: decision.method ?? residency.method,
@@ -231,6 +238,17 @@ export function changeStatus(
 export function checkHours({ from, to }: BusinessHours): void {
   if (to <= from) throw new HoursEmptyError();
 }
+
+export const getConfirmedFirstDay = ({
+  from,
+  confirmedFrom,
+}: ResidencyDoc): string | null => (from && from === confirmedFrom ? from : null);
+
+/** Returns whether confirming the first day would let the resident read earlier posts. */
+const needsFirstDayConfirmed = (residency: ResidencyDoc): boolean =>
+  residency.status === "verified" &&
+  !getConfirmedFirstDay(residency) &&
+  (residency.from ?? "9") < (residency.verifiedAt?.toISOString().slice(0, 10) ?? "");
 
 export const buildActiveResidencyKey = (userId: string, unitId: string): string =>
   `${userId}/${unitId}`;
@@ -318,5 +336,6 @@ export const viewResidency = viewOf(
     buildingName,
     from: doc.from ?? null,
     to: doc.to ?? null,
+    ...(needsFirstDayConfirmed(doc) && { isFirstDayUnconfirmed: true }),
   }),
 );

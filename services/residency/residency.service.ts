@@ -11,6 +11,7 @@ import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { documentCleaning } from "./migrations/clean-files.ts";
 import { ensureContactIds } from "./migrations/contact-ids.ts";
+import { confirmFirstDays } from "./migrations/first-days.ts";
 import { reextractOutdatedTexts, reextractTextJob } from "./migrations/paragraphs.ts";
 import { ensureSearchWords } from "./migrations/search-words.ts";
 import { ensureShares } from "./migrations/shares.ts";
@@ -38,6 +39,7 @@ export default domain(residency, {
     ensureShares,
     ensureVerifiedAt,
     documentCleaning.migration,
+    confirmFirstDays,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(

@@ -162,6 +162,27 @@ export const ResidencySchema = Type.Object({
         "True if the residency has ended, but the person still owns or rents the unit. Either their user account was deleted and they stay on the contact list, or a new residency has replaced this one, because the unit was restored or the last day was corrected.",
     }),
   ),
+  isFirstDayUnconfirmed: Type.Optional(
+    Type.Boolean({
+      description:
+        "True if the first day may be that of the previous person. The resident then reads the unit's posts only since the verification, until a manager sends `from` again.",
+    }),
+  ),
+  movedOut: Type.Optional(
+    Type.Object(
+      { lastDay: LastDay, isCertain: Type.Boolean() },
+      {
+        description:
+          "Tells managers that a pending request comes from somebody who has moved out of this unit. `isCertain` is false if only the name matches, or if the former resident's details were erased.",
+      },
+    ),
+  ),
+  partners: Type.Optional(
+    Type.Array(Type.Object({ name: Type.String() }), {
+      description:
+        "The people who were added at the resident's request. Lists of residencies leave them out.",
+    }),
+  ),
   partnerRequest: Type.Optional(
     nullable(
       Type.Object(

@@ -6,14 +6,15 @@ import { type Actor, isPerson, isStaffOf } from "#shared/actor";
 import type { HistoryDoc } from "./history.ts";
 import type { TicketDoc } from "./model.ts";
 
-/** Returns true if the reader is the ticket's reporter, has moved out, and is not on the staff. An unknown reader counts too. */
-export const isFormerReporter = (
-  reader: Actor | null | undefined,
-  ticket: TicketDoc,
-): boolean =>
-  ticket.reporterLeft &&
-  (!reader ||
-    (isPerson(reader, ticket.reporterId) && !isStaffOf(reader, ticket.buildingId)));
+type Reader = Actor | null | undefined;
+
+/** Returns true if the reader is the ticket's reporter, and is not on the staff. An unknown reader counts too. */
+const isOnlyReporter = (reader: Reader, ticket: TicketDoc): boolean =>
+  !reader ||
+  (isPerson(reader, ticket.reporterId) && !isStaffOf(reader, ticket.buildingId));
+
+export const isFormerReporter = (reader: Reader, ticket: TicketDoc): boolean =>
+  ticket.reporterLeft && isOnlyReporter(reader, ticket);
 
 /**
  * Returns when the ticket's reporter moved out, or undefined if they have not. Release 1.9.0 has stored only the time of
@@ -24,36 +25,43 @@ export const getLeavingTime = (ticket: TicketDoc): Date | undefined =>
     ? (ticket.reporterLeftAt ?? ticket.residencyCheckedAt)
     : undefined;
 
-export function isAfterLeaving(ticket: TicketDoc, time: Date): boolean {
-  const leftAt = getLeavingTime(ticket);
-  return leftAt !== undefined && time > leftAt;
+/** Returns the periods whose texts are kept from the reader. The last one has no end while the reporter is away. */
+function listAbsences(reader: Reader, ticket: TicketDoc): { from: Date; to?: Date }[] {
+  if (!isOnlyReporter(reader, ticket)) return [];
+  const from = getLeavingTime(ticket);
+  return [...(ticket.absences ?? []), ...(from ? [{ from }] : [])];
 }
 
-/** Returns the filter that leaves out the comments and attachments that these tickets' reporters must not read. */
-export function buildReporterFilter(tickets: readonly TicketDoc[]): object {
-  const $nor = tickets.filter(getLeavingTime).map((ticket) => ({
-    ticketId: ticket._id,
-    createdAt: { $gt: getLeavingTime(ticket) },
-    authorId: { $ne: ticket.reporterId },
-    uploaderId: { $ne: ticket.reporterId },
-    toFormerReporter: { $ne: true },
-  }));
+const wasAway = (reader: Reader, ticket: TicketDoc, time: Date): boolean =>
+  listAbsences(reader, ticket).some(({ from, to }) => time > from && (!to || time < to));
+
+/** Returns the filter that leaves out the comments and attachments that the reader must not see as a former reporter. */
+export function buildReporterFilter(
+  tickets: readonly TicketDoc[],
+  reader?: Actor,
+): object {
+  const $nor = tickets.flatMap((ticket) =>
+    listAbsences(reader, ticket).map(({ from, to }) => ({
+      ticketId: ticket._id,
+      createdAt: { $gt: from, ...(to && { $lt: to }) },
+      authorId: { $ne: ticket.reporterId },
+      uploaderId: { $ne: ticket.reporterId },
+      toFormerReporter: { $ne: true },
+    })),
+  );
   return $nor.length > 0 ? { $nor } : {};
 }
 
 /** Returns the ticket without the visit and the texts that the reader must not see. */
-export function redactTicket(
-  ticket: TicketDoc,
-  reader: Actor | null | undefined,
-): TicketDoc {
-  if (!isFormerReporter(reader, ticket)) return ticket;
-  return {
-    ...ticket,
-    visitAt: null,
-    incident: null,
-    ...(isAfterLeaving(ticket, ticket.stepAt) && { reason: null, resolution: null }),
-  };
-}
+export const redactTicket = (ticket: TicketDoc, reader: Reader): TicketDoc => ({
+  ...ticket,
+  ...(isFormerReporter(reader, ticket) && { visitAt: null, incident: null }),
+  ...(wasAway(reader, ticket, ticket.stepAt) && { reason: null, resolution: null }),
+  // A resolution outlasts the step that has set it.
+  ...(wasAway(reader, ticket, ticket.sla.solution.metAt ?? ticket.stepAt) && {
+    resolution: null,
+  }),
+});
 
 /** Returns the history entry without the visit and the texts that the reader must not see. */
 export function redactHistoryEntry(
@@ -61,12 +69,21 @@ export function redactHistoryEntry(
   ticket: TicketDoc,
   reader: Actor,
 ): HistoryDoc {
-  if (!isFormerReporter(reader, ticket)) return entry;
-  const isLater = isAfterLeaving(ticket, entry.at);
-  const hiddenFields = isLater ? ["visitAt", "resolution", "incident"] : ["visitAt"];
+  const isHidden = wasAway(reader, ticket, entry.at);
+  const hiddenFields = isHidden ? ["visitAt", "resolution", "incident"] : [];
+  if (isFormerReporter(reader, ticket)) hiddenFields.push("visitAt");
+  const hidesReplaced =
+    (ticket.absences?.length ?? 0) > 0 && isOnlyReporter(reader, ticket);
   return {
     ...entry,
-    reason: isLater && entry.actorId !== ticket.reporterId ? null : entry.reason,
-    changes: entry.changes.filter(({ field }) => !hiddenFields.includes(field)),
+    reason: isHidden && entry.actorId !== ticket.reporterId ? null : entry.reason,
+    changes: entry.changes
+      .filter(({ field }) => !hiddenFields.includes(field))
+      // A resolution that is replaced after the return may have been written during the absence.
+      .map((change) =>
+        hidesReplaced && change.field === "resolution"
+          ? { ...change, from: null }
+          : change,
+      ),
   };
 }

@@ -123,6 +123,8 @@ export interface TicketDoc extends ResourceDoc {
   reporterLeft: boolean;
   /** Since when `reporterLeft` is true. Read it with `getLeavingTime`. */
   reporterLeftAt?: Date | null;
+  /** The past periods in which `reporterLeft` was true. What was kept from the reporter then stays so after a return. */
+  absences?: { from: Date; to: Date }[];
   /** True if the reporter has moved out, and has sent a message since. */
   hasWrittenSinceLeaving?: boolean;
   /** The units out of which the reporter has moved since the ticket was created. */

@@ -2,7 +2,7 @@
  * Computes `reporterLeft`, which hides visits and later messages from a reporter who has moved out. The flag is computed again whenever
  * the reporter's residencies or the ticket's place change, so it ends when a move-out is undone.
  */
-import type { Call, Tx } from "#backbone";
+import type { Call, IncomingEvent, Tx } from "#backbone";
 import { getLeavingTime } from "./former-reporter.ts";
 import { belongsToBuilding, type TicketDoc } from "./model.ts";
 import { tickets } from "./repository.ts";
@@ -43,16 +43,22 @@ export function buildLeavingFields(
   {
     unitId = ticket.unitId,
     leftUnitId,
-  }: { unitId?: string; leftUnitId?: string | undefined },
+    movedAt = now,
+  }: { unitId?: string; leftUnitId?: string | undefined; movedAt?: Date },
 ) {
   const formerUnitIds = [
     ...new Set([...listFormerUnitIds(ticket), ...(leftUnitId ? [leftUnitId] : [])]),
   ];
   const reporterLeft = hasReporterLeft({ ...ticket, unitId, formerUnitIds }, homeIds);
+  const leftAt = getLeavingTime(ticket);
   return {
     formerUnitIds,
     reporterLeft,
-    reporterLeftAt: reporterLeft ? (getLeavingTime(ticket) ?? now) : null,
+    reporterLeftAt: reporterLeft ? (leftAt ?? movedAt) : null,
+    ...(leftAt &&
+      !reporterLeft && {
+        absences: [...(ticket.absences ?? []), { from: leftAt, to: now }],
+      }),
     hasWrittenSinceLeaving: reporterLeft && Boolean(ticket.hasWrittenSinceLeaving),
   };
 }
@@ -69,13 +75,27 @@ export async function saveReporterLeft(
   leftUnitId?: string,
   movedAt = tx.now,
 ): Promise<void> {
-  const fields = buildLeavingFields(ticket, homeIds, movedAt, { leftUnitId });
+  const fields = buildLeavingFields(ticket, homeIds, tx.now, { leftUnitId, movedAt });
   await tickets(tx).updateOne(
     { _id: ticket._id },
     {
       $set: { ...fields, residencyCheckedAt: tx.now },
       $inc: { version: fields.reporterLeft === ticket.reporterLeft ? 0 : 1 },
     },
+  );
+}
+
+/** Lets a person read what was kept from them since a move-out that has been undone. */
+export async function undoAbsences(
+  tx: Tx<"tickets">,
+  { payload, timestamp }: IncomingEvent<"resident.verified">,
+): Promise<void> {
+  const { userId: reporterId, buildingId, interruptedAt } = payload;
+  if (!interruptedAt) return;
+  const absence = { from: { $gte: new Date(interruptedAt), $lte: timestamp } };
+  await tickets(tx).updateMany(
+    { reporterId, buildingId, absences: { $elemMatch: absence } },
+    { $pull: { absences: absence }, $inc: { version: 1 } },
   );
 }
 

@@ -5,7 +5,7 @@ import type { Actor } from "#shared/actor";
 import { type DbOrTx, declareCollection } from "#shared/mongo/collection";
 import { overwrite } from "#shared/mongo/save";
 import { buildDeskFields } from "./desk/desk.ts";
-import { buildReporterFilter, isFormerReporter } from "./former-reporter.ts";
+import { buildReporterFilter } from "./former-reporter.ts";
 import { buildHistoryEntry, type ChangeCause, history } from "./history.ts";
 import {
   buildReplyMark,
@@ -187,7 +187,7 @@ export const buildReadableFilter = async (
     ? buildFilterWithDuplicates(db, ticket._id)
     : {
         ticketId: ticket._id,
-        ...(isFormerReporter(actor, ticket) && buildReporterFilter([ticket])),
+        ...buildReporterFilter([ticket], actor),
       };
 
 /**

@@ -15,6 +15,7 @@ import {
   pushSubscriptions,
   userPreferences,
 } from "../repository.ts";
+import { withdrawPartnerQuestions } from "../withdrawal/partner-requests.ts";
 import { loadManagerLookup, residents, roles } from "./directory.ts";
 
 export const secondErasureJob = defineSecondErasureJob<"notifications">(forgetPerson);
@@ -30,6 +31,7 @@ export async function forgetPerson(
   email = "",
 ): Promise<void> {
   await notifications(tx).deleteMany({ userId });
+  await withdrawPartnerQuestions(tx, { userId });
   await anonymizeMentions(notifications(tx), userId);
   await eraseQuotedTexts(tx, userId);
   const addressFilters = email === "" ? [] : [{ to: email }];

@@ -4,6 +4,7 @@ import { findBuilding, findManagers, putResident } from "../directory/directory.
 import { notify } from "../planning/notify.ts";
 import { loadNameLookup } from "../repository.ts";
 import { withdrawOffer } from "../withdrawal/flat-offers.ts";
+import { withdrawPartnerQuestions } from "../withdrawal/partner-requests.ts";
 import { scheduleAccessChecks } from "../withdrawal/withdraw.ts";
 
 const toSubject = (residencyId: string) =>
@@ -56,12 +57,13 @@ export const onResident = {
     });
   },
   "partner_request.closed": async (event, tx) => {
-    const { residencyId, userId, outcome, actorId } = event.payload;
+    const { residencyId, userId, outcome, partnerName = null, actorId } = event.payload;
+    if (outcome === "withdrawn") await withdrawPartnerQuestions(tx, event.payload);
     await notify(tx, event, {
       to: [userId],
       except: actorId,
       template: "partner_decided",
-      variables: { status: outcome },
+      variables: { status: outcome, name: partnerName },
       subject: toSubject(residencyId),
     });
   },
@@ -114,6 +116,7 @@ export const onResident = {
       version,
     });
     await scheduleAccessChecks(tx, { userId });
+    await withdrawPartnerQuestions(tx, event.payload);
     if (endDetails.isContinued) return;
     // The person withdrew their own unverified claim and never moved in, so no notification is needed.
     if (endDetails.reason === "ended" && result?.before?.pending) return;

@@ -89,7 +89,7 @@ export const SAMPLES: TemplateVariables = {
   claim_to_decide: { name: "Olga", unit: "B 2.01" },
   invitations_lapsed: { building: "Rose House", units: "A 2, B 4" },
   partner_to_decide: { name: "Olga", unit: "B 2.01" },
-  partner_decided: { status: "confirmed" },
+  partner_decided: { status: "confirmed", name: "Pat" },
   residency_offered: { unit: "B 2.01", building: "Rose House" },
   residency_planned: { building: "Rose House", from: "2030-04-01" },
   resident_verified: { building: "Rose House", unit: "B 2.01" },

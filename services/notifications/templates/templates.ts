@@ -95,7 +95,7 @@ export interface TemplateVariables
   claim_to_decide: { name?: string | null; unit?: string | null };
   invitations_lapsed: { building: string; units: string | null };
   partner_to_decide: { name: string | null; unit: string };
-  partner_decided: { status: string };
+  partner_decided: { status: string; name?: string | null };
   residency_offered: { unit: string; building: string };
   residency_planned: { building: string; from: string };
   resident_verified: { building?: string | null; unit?: string | null };

@@ -90,7 +90,7 @@ export const withdrawUnreadable: JobKind<"notifications", Scope> = {
  * Hides the notifications and erases their texts. The documents are not deleted, because their unique keys keep a
  * replayed event from notifying the same people again.
  */
-async function withdraw(
+export async function withdraw(
   tx: Tx<"notifications">,
   docs: readonly NotificationDoc[],
 ): Promise<void> {

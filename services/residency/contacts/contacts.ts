@@ -44,6 +44,8 @@ export interface ContactDoc extends ContactFields {
    */
   vouchedBy?: string | null;
   invitation?: Invitation;
+  /** The user id of the resident who has asked for this person to be added. */
+  broughtBy?: string;
   /**
    * Set if the person has deleted their user account. The contact then stays, as the management's record of who owns or
    * rents the unit.
@@ -60,6 +62,11 @@ export interface ContactDoc extends ContactFields {
    */
   recordId?: string;
   predecessors?: Predecessor[];
+  /**
+   * Whether the first day was entered for the contact's present person. If absent, it was unless the name or the e-mail
+   * address has changed.
+   */
+  isFirstDayOwn?: boolean;
   /** The last days that a manager has replaced by hand. An import doesn't bring them back. */
   formerLastDays?: string[];
   /**

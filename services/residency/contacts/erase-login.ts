@@ -96,6 +96,8 @@ export async function eraseDeletedUser(
     else if (contact) await keepErasedStays(tx, contact);
     if (residency.live !== undefined) await endResidency(tx, residency);
   }
+  const recordIds = userResidencies.flatMap(({ contactId }) => contactId ?? []);
+  await eraseFormerStays(tx, { _id: { $in: recordIds } });
   await contacts(tx).deleteMany({ userId });
   await retirementSnapshots(tx).updateMany(
     { "residents.userId": userId },

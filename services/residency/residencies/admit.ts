@@ -28,6 +28,8 @@ export interface Approval {
   actorId: string;
   relation: Relation;
   stay: Stay;
+  /** False if the first day may have been entered for somebody else. */
+  isFirstDayOwn: boolean;
 }
 
 /**
@@ -79,6 +81,7 @@ export async function approveAndSave(
     ...changeStatus(requestedResidency, status, { actorId, method }, tx.now),
     relation,
     ...stay,
+    confirmedFrom: approval.isFirstDayOwn ? stay.from : null,
   };
   await saveResidency(tx, approvedResidency, existingResidency);
   if (!existingResidency) publishCreated(tx, approvedResidency, unit);

@@ -9,7 +9,12 @@ import {
   StayBegunError,
 } from "../errors.ts";
 import { publishStayUpdated } from "../events.ts";
-import { listNextStatuses, type Relation, type ResidencyDoc } from "../model.ts";
+import {
+  getConfirmedFirstDay,
+  listNextStatuses,
+  type Relation,
+  type ResidencyDoc,
+} from "../model.ts";
 import {
   addContactOnce,
   loadTimeZone,
@@ -29,6 +34,8 @@ type Caller = Parameters<typeof loadForDecision>[2] & {
 
 export interface StayChange extends Partial<Stay> {
   relation?: Relation;
+  /** Defaults to `from`, because a manager has entered that day for this person. */
+  confirmedFrom?: string | null;
 }
 
 /**
@@ -99,8 +106,9 @@ const ENDED_STATUSES: readonly ResidencyDoc["status"][] = ["ended", "revoked"];
 
 /**
  * Creates a new residency to replace one that has ended by mistake, because an ended residency can't be reopened. It
- * keeps the creation time, which decides which of the unit's people is charged. If the user has asked to join the unit
- * in the meantime, that request becomes the new residency.
+ * keeps the creation time, which decides which of the unit's people is charged, and the time of the verification, which
+ * decides what the person reads. If the user has asked to join the unit in the meantime, that request becomes the new
+ * residency.
  * @throws AlreadyClaimedError if the user has joined the unit again
  */
 export async function continueResidency(
@@ -108,7 +116,8 @@ export async function continueResidency(
   endedResidency: ResidencyDoc,
   { stay, actorId, ...fields }: { stay: Stay; actorId: string; isRestored?: true },
 ): Promise<ResidencyDoc> {
-  const { userId, relation, method, createdAt, contactId, version } = endedResidency;
+  const { userId, relation, method, createdAt, contactId, verifiedAt, version } =
+    endedResidency;
   const unit = await loadUnit(tx, endedResidency.unitId);
   const { existingResidency, requestedResidency } = await prepareJoinRequest(tx, {
     userId,
@@ -129,12 +138,14 @@ export async function continueResidency(
       ...requestedResidency,
       ...fields,
       ...(contactId && { contactId }),
+      ...(verifiedAt && { verifiedAt, interruptedAt: endedResidency.updatedAt }),
       createdAt,
     },
     method: method ?? "review",
     actorId,
     relation,
     stay,
+    isFirstDayOwn: getConfirmedFirstDay(endedResidency) !== null,
   });
 }
 
@@ -199,6 +210,7 @@ export async function changeStay(
     throw new IllegalResidencyStepError(residency.status, residency.status, nextStatuses);
   const timeZone = await loadTimeZone(tx, residency);
   const updatedResidency: ResidencyDoc = revise(residency, tx.now, {
+    ...(changes.from && { confirmedFrom: changes.from }),
     ...changes,
     actorId,
   });

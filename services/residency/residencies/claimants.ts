@@ -4,11 +4,13 @@ import type { Call } from "#backbone";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { loadPlaceNames } from "../buildings/place-names.ts";
 import { type ResidencyDoc, viewResidency } from "../model.ts";
+import { findMoveOuts } from "./former-claimants.ts";
 
 interface RequestContext {
   db: Db;
   call: Call;
   actor: Actor;
+  now: Date;
 }
 
 /** The maximum number of user ids in one call to the iam service. */
@@ -34,7 +36,7 @@ export async function loadAccounts(call: Call, userIds: readonly string[]) {
 }
 
 export async function viewWithUserDetails(
-  { db, call, actor }: RequestContext,
+  { db, call, actor, now }: RequestContext,
   docs: readonly ResidencyDoc[],
 ) {
   const getPlaceNames = await loadPlaceNames(db, docs);
@@ -43,8 +45,20 @@ export async function viewWithUserDetails(
     call,
     managedDocs.map(({ userId }) => userId),
   );
+  const requests = managedDocs.filter(({ status }) => status === "pending");
+  const moveOuts = await findMoveOuts(
+    db,
+    requests,
+    (ids) => loadAccounts(call, ids),
+    now,
+  );
   return docs.map((doc) => {
+    const movedOut = moveOuts.get(doc._id);
     const claimant = managedDocs.includes(doc) ? accounts.get(doc.userId) : undefined;
-    return { ...viewResidency(doc, getPlaceNames(doc)), ...(claimant && { claimant }) };
+    return {
+      ...viewResidency(doc, getPlaceNames(doc)),
+      ...(claimant && { claimant }),
+      ...(movedOut && { movedOut }),
+    };
   });
 }

@@ -14,6 +14,7 @@ import {
   toStay,
   VOUCHED_FILTER,
 } from "../contacts/contacts.ts";
+import { hasOwnFirstDay } from "../contacts/first-day.ts";
 import { AlreadyClaimedError, CodeInvalidError, TooManyClaimsError } from "../errors.ts";
 import { publishCreated } from "../events.ts";
 import {
@@ -87,7 +88,12 @@ export async function joinByCode(
   const decision = { method: "code", actorId: userId, relation, stay } as const;
   return loadResidencyView(
     tx,
-    await approveAndSave(tx, { unit, ...request, ...decision }),
+    await approveAndSave(tx, {
+      unit,
+      ...request,
+      ...decision,
+      isFirstDayOwn: !!contact && hasOwnFirstDay(contact),
+    }),
   );
 }
 
@@ -149,6 +155,7 @@ export async function approveByContact(
     requestedResidency,
     ...decision,
     relation: relation ?? contact.relation ?? DEFAULT_RELATION,
+    isFirstDayOwn: hasOwnFirstDay(contact),
   });
 }
 

@@ -86,6 +86,7 @@ export const approveResidency = (caller: Caller, id: string, days: Partial<Stay>
         requestedResidency: residency,
         ...decision,
         stay: { from, to },
+        isFirstDayOwn: true,
       }),
     );
   });

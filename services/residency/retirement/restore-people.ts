@@ -6,6 +6,7 @@ import {
   listRecordIds,
   toStay,
 } from "../contacts/contacts.ts";
+import { trackFirstDay } from "../contacts/first-day.ts";
 import { formerStays } from "../contacts/former-stays.ts";
 import { publishContactListUpdated } from "../events.ts";
 import type { UnitDoc } from "../model.ts";
@@ -108,5 +109,5 @@ export async function mergeWithRestoredContact(
   const { isRestored: _, ...old } = restoredContact;
   const newValues = Object.entries({ name, email, phone, relation, from, to });
   const next = { ...old, ...Object.fromEntries(newValues.filter(([, value]) => value)) };
-  return { ...next, _id: contactKey(next) };
+  return trackFirstDay(old, { ...next, _id: contactKey(next) });
 }

@@ -5,6 +5,7 @@ import { nameKey } from "#shared/text/name-key";
 import { contactKey } from "../contacts/contact-key.ts";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import { applyContactChanges, toPredecessor } from "../contacts/correct-contact.ts";
+import { trackFirstDay } from "../contacts/first-day.ts";
 import { type Changes, ChangeTracker, diffFields } from "./change-tracker.ts";
 import type { AnswerOptions, BuildingState, KnownPerson } from "./list-known.ts";
 import { formatCellPath, type ImportRow, type RowPerson } from "./list-rows.ts";
@@ -46,6 +47,19 @@ export class ContactPlanner {
 
   setLastDay(contact: ContactDoc, to: string): void {
     this.#tracker.set({ ...contact, to });
+  }
+
+  /**
+   * Marks the new contacts that have the first day of somebody whom the file omits or who has left, because their row
+   * may have been typed over that person's.
+   */
+  markInheritedFirstDays(predecessors: readonly KnownPerson[]): void {
+    const toKey = ({ unitId, relation, from }: KnownPerson | ContactDoc): string =>
+      `${unitId}/${relation ?? "tenant"}/${from}`;
+    const keys = new Set(predecessors.map(toKey));
+    for (const contact of this.changes().added)
+      if (contact.from && contact.isFirstDayOwn === undefined && keys.has(toKey(contact)))
+        this.#tracker.set({ ...contact, isFirstDayOwn: false });
   }
 
   /** Gives a row without an e-mail address that of the contact with its name, because a blank cell keeps the value. */
@@ -160,11 +174,10 @@ export class ContactPlanner {
     const changes = diffFields<ContactDoc>(oldContact, fields);
     if (!changes) return oldContact;
     const isSamePerson = !replacesContact;
-    const contact = applyContactChanges(oldContact, changes, {
-      now,
-      newId,
-      isSamePerson,
-    });
+    const contact = trackFirstDay(
+      oldContact,
+      applyContactChanges(oldContact, changes, { now, newId, isSamePerson }),
+    );
     // A person who returns keeps their earlier stay, for which they may have been charged.
     return isReturn && isSamePerson && name
       ? {

@@ -5,7 +5,12 @@ import type { ContactDoc } from "../contacts/contacts.ts";
 import type { UnitDoc } from "../model.ts";
 import type { Changes } from "./change-tracker.ts";
 import { type ContactOptions, ContactPlanner } from "./list-contacts.ts";
-import { type BuildingState, type KnownPerson, listKnownPeople } from "./list-known.ts";
+import {
+  type BuildingState,
+  hasLeft,
+  type KnownPerson,
+  listKnownPeople,
+} from "./list-known.ts";
 import type { ImportRow, RowPerson } from "./list-rows.ts";
 import { getName, type NewOwner, planSales } from "./list-sales.ts";
 import { type StayPlan, StayPlanner } from "./list-stays.ts";
@@ -36,6 +41,7 @@ export class PeoplePlanner {
     leftOut: [],
   };
   readonly #knownPeople: KnownPerson[];
+  readonly #formerPeople: readonly KnownPerson[];
   readonly #contacts: ContactPlanner;
   readonly #stays: StayPlanner;
   readonly #successions: SuccessionChecker;
@@ -47,6 +53,10 @@ export class PeoplePlanner {
     this.#options = options;
     this.#toListedAddress = createAddressMapper(building.people, building.joined);
     this.#knownPeople = listKnownPeople(building);
+    this.#formerPeople = [
+      ...building.former,
+      ...this.#knownPeople.filter((known) => hasLeft(known, options.today)),
+    ];
     this.#contacts = new ContactPlanner(building, options, this.#notes.leftOut);
     this.#stays = new StayPlanner(building.joined, options.today, this.#notes.leftOut);
     this.#successions = new SuccessionChecker(
@@ -87,15 +97,15 @@ export class PeoplePlanner {
 
   /** Plans the sales, and returns all changes. Call it after the last row. */
   finish(): PeoplePlan {
-    const omittedOwners = this.#knownPeople.filter(
+    const omitted = this.#knownPeople.filter(
       (known) =>
-        known.relation === "owner" &&
         !this.#listedResidencyIds.has(known.residencyId ?? "") &&
         !this.#contacts.isInFile(known),
     );
+    this.#contacts.markInheritedFirstDays([...this.#formerPeople, ...omitted]);
     const { sales, jointOwners, questions } = planSales(
       this.#newOwners,
-      omittedOwners,
+      omitted.filter(({ relation }) => relation === "owner"),
       this.#options,
     );
     for (const { seller, lastDay } of sales)

@@ -395,7 +395,7 @@ export type Messages = {
   };
   "notifications/partner_decided": {
     "title": (values: { status: string | boolean }) => string;
-    "body": (values: { status: string | boolean }) => string;
+    "body": (values: { status: string | boolean; hasName: string | boolean; name: string | number }) => string;
   };
   "notifications/partner_to_decide": {
     "title": (values: { unit: string | number }) => string;

@@ -77,8 +77,9 @@ async function countManagerWork(
     list("booking.list", { status: "pending_approval", limit }),
   ]);
   async function countBuildingWork(buildingId: string): Promise<WorkCount[]> {
-    const [pendingResidencies, transfers] = await Promise.all([
+    const [pendingResidencies, partnerRequests, transfers] = await Promise.all([
       list("residency.listResidencies", { buildingId, status: "pending", limit }),
+      list("residency.listResidencies", { buildingId, withPartnerRequest: true, limit }),
       list("billing.listTransfers", {
         id: buildingId,
         status: "open",
@@ -96,7 +97,10 @@ async function countManagerWork(
       isMore: page.length === limit,
     });
     return [
-      countInBuilding("claims", pendingResidencies),
+      countInBuilding(
+        "claims",
+        [...pendingResidencies, ...partnerRequests].slice(0, limit),
+      ),
       countInBuilding("moderation_cases", cases),
       countInBuilding("bookings", bookings),
       countInBuilding("transfers", transfers),

@@ -3,11 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { attachments, FILE_LINK_PATH } from "../attachments.ts";
 import { views } from "../desk/views.ts";
-import {
-  buildReporterFilter,
-  isFormerReporter,
-  redactHistoryEntry,
-} from "../former-reporter.ts";
+import { buildReporterFilter, redactHistoryEntry } from "../former-reporter.ts";
 import { collectNameIds, history, viewHistoryEntry } from "../history.ts";
 import { canWorkOn, NOT_FOR_BUILDING } from "../model.ts";
 import { loadTicketNames } from "../names.ts";
@@ -41,9 +37,7 @@ export const exportPerson = implement("tickets.exportPerson", async (context) =>
           ...onOwnTickets,
           visibility: "public",
           authorId: { $ne: userId },
-          ...buildReporterFilter(
-            ownTickets.filter((ticket) => isFormerReporter(actor, ticket)),
-          ),
+          ...buildReporterFilter(ownTickets, actor),
         },
         oldestFirst,
       )

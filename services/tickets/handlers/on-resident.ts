@@ -1,6 +1,6 @@
 import type { Call, HandlersOf, IncomingEvent, Tx } from "#backbone";
 import { UNFINISHED_STATUSES } from "../desk/indexes.ts";
-import { loadHomeIds, saveReporterLeft } from "../reporter-home.ts";
+import { loadHomeIds, saveReporterLeft, undoAbsences } from "../reporter-home.ts";
 import { tickets } from "../repository.ts";
 import { announceVisits } from "../visit.ts";
 
@@ -28,6 +28,7 @@ export const onResident = {
   "resident.verified": {
     handle: async (event, tx, { call }) => {
       await checkReporter(tx, call, event);
+      await undoAbsences(tx, event);
       await announceVisits(tx, event.payload);
     },
     batch: false,

@@ -29,7 +29,11 @@ export const onUserDeleted = {
     );
     await tickets(tx).updateMany(
       { reporterId: payload.userId },
-      { $set: { reporterId: null }, $unset: { formerUnitIds: "" }, $inc: { version: 1 } },
+      {
+        $set: { reporterId: null },
+        $unset: { formerUnitIds: "", absences: "" },
+        $inc: { version: 1 },
+      },
     );
     await comments(tx).updateMany(
       { authorId: payload.userId },

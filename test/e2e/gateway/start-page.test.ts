@@ -257,3 +257,28 @@ it("when a service is unavailable, the start page still loads and is marked as i
   expect(start).toMatchObject({ incomplete: true, posts: [], unread: null });
   expect(start.work).not.toEqual([]);
 });
+
+it("counts a request for a partner as work, and asks for no decision once the resident's account is deleted", async () => {
+  const renate = await rest.newPerson(admin, "Renate");
+  await rest.moveIn(renate, manager, unitId);
+  const countRequests = async () =>
+    (await fetchStartPage(manager)).work.find(({ kind }) => kind === "claims")?.count ??
+    0;
+  const readInbox = async (who) => JSON.stringify(await get(who, "/notifications"));
+  const before = await countRequests();
+  const path = `/residencies/${(await get(renate, "/residencies")).items[0].id}/partner-request`;
+  const ask = () =>
+    rest.ok(
+      200,
+      rest.as(renate).post(path, { name: "Kim Kale", email: "kim@example.com" }),
+    );
+  await ask();
+  await rest.ok(204, rest.as(manager).delete(path));
+  await ask();
+  expect(await countRequests()).toBe(before + 1);
+  expect(await readInbox(renate)).toContain("has not added Kim Kale");
+  expect(await readInbox(manager)).toContain("partner_to_decide");
+  await rest.ok(204, rest.as(renate).delete("/users/me"));
+  expect(await countRequests()).toBe(before);
+  expect(await readInbox(manager)).not.toContain("partner_to_decide");
+});

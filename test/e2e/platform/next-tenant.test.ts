@@ -126,6 +126,17 @@ it("the next tenant sees an earlier incident of the flat only if it was still op
   expect((await rest.as(next).get(`/incidents/${scene.open}`)).status).toBe(200);
 });
 
+it("a tenant who joins late reaches what was addressed to her flat since her first day", async () => {
+  const { unitId } = scene;
+  const lena = await rest.newPerson(scene.admin, "Lena");
+  const entry = { name: "Lena", email: lena.email, from: "2012-01-01" };
+  await scene.create(manager, `/units/${unitId}/contacts`, entry);
+  await scene.create(lena, "/residencies", { unitId });
+  await rest.settled();
+  expect(await listAccessPaths(lena, false)).toEqual([]);
+  expect(await listIds(lena, `/buildings/${buildingId}/incidents`)).toContain(scene.over);
+});
+
 it("a former resident is not notified of new comments on their post", async () => {
   const own = await scene.create(mate, "/posts", {
     title: "Sofa",

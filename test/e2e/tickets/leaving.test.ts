@@ -106,8 +106,37 @@ it("a former tenant keeps the earlier conversation and the status, and gets only
   expect(await list(nia, `${duplicate.path}/comments`)).toHaveLength(4);
 
   await house.resetPeople();
-  expect(await readAll(ann, ticket)).toContain("The key is under the doormat");
   await say(cat, "Welcome back.");
+  const afterReturn = await readAll(ann, ticket);
+  expect(afterReturn).not.toContain("doormat");
+  for (const kept of ["washer", "get it back", "Welcome back"])
+    expect(afterReturn).toContain(kept);
+});
+
+it("a corrected last day and a restored flat show what was kept from a tenant since, but not in an earlier absence", async () => {
+  await begin();
+  const { nia, cat } = cast;
+  const ticket = await report(nia, "B");
+  async function sayWhileAway(body) {
+    await rest.settled();
+    await post(cat, `${ticket.path}/comments`, { body });
+    expect(await readAll(nia, ticket)).not.toContain(body);
+  }
+  await house.moveOut(nia);
+  await sayWhileAway("The key is in the geranium.");
+  await house.resetPeople();
+  await house.moveOut(nia);
+  await sayWhileAway("We come on Monday.");
+  await call(admin, "PATCH", `/residencies/${nia.residencyId}`, { to: null });
+  expect(await readAll(nia, ticket)).toContain("on Monday");
+  const unit = `/units/${places.B.id}`;
+  const { affected } = await get(admin, `${unit}/retirement-preview`);
+  await post(admin, `${unit}/retire`, { affected });
+  await sayWhileAway("We come on Friday.");
+  await house.restore("B");
+  const text = await readAll(nia, ticket);
+  expect(text).toContain("on Friday");
+  expect(text).not.toContain("geranium");
 });
 
 it("staff change the text of a former tenant's ticket only if they say that he may read it", async () => {

@@ -1,5 +1,7 @@
 /** Tests that a sale or a move-out ends a person's fees and access, and that no import undoes it. */
 import { describe, expect, it } from "@jest/globals";
+import { confirmFirstDays } from "../../../services/residency/migrations/first-days.ts";
+import { endOfDay } from "../../../services/residency/residencies/stay.ts";
 import { newUser } from "../../support/services/actors.ts";
 import { setUpBillingWithResidency } from "../../support/services/fee-houses.ts";
 
@@ -180,6 +182,37 @@ describe.each([
     });
   });
 
+  it("is shown to managers as a former resident when they ask to join again", async () => {
+    const house = await openWith(TOM, hasJoined);
+    await moveOut(house);
+    async function ask(displayName, email = null, relation = "tenant") {
+      const user = newUser();
+      billing.users.set(user.userId, { displayName, email });
+      const { id } = await residency.as(user)("residency.claim", {
+        unitId: house.unitId,
+        relation,
+      });
+      expect(
+        await residency.as(user)("residency.getResidency", { id }),
+      ).not.toHaveProperty("movedOut");
+      return (await records("getResidency", { id })).movedOut;
+    }
+    const lastDay = "2025-03-31";
+    if (hasJoined) billing.users.set(house.userId, { displayName: "T.", email: null });
+    const { id } = await house.claim();
+    expect((await records("getResidency", { id })).movedOut).toEqual({
+      lastDay,
+      isCertain: true,
+    });
+    expect(await ask("Tom")).toEqual({ lastDay, isCertain: false });
+    expect(await ask("Nina")).toBeUndefined();
+    billing.users.delete(house.userId);
+    const account = { userId: house.userId, displayName: "Tom" };
+    await residency.call("residency.forgetAddress", { email: TOM.email, account });
+    expect(await ask("Nina")).toEqual({ lastDay, isCertain: false });
+    expect(await ask("Olga", null, "owner")).toBeUndefined();
+  });
+
   it("returns with a first day after their last day, and keeps the earlier stay", async () => {
     const house = await openWith(TOM, hasJoined);
     await house.charge("2025-03");
@@ -334,6 +367,92 @@ describe("importing the same file again", () => {
           .collection("residencies")
           .updateMany({ buildingId: id }, { $unset: { isVacated: "" } });
       expect(await send([TOM])).toMatchObject({ leftOut: [], people: { added: 1 } });
+    },
+  );
+});
+
+describe("the time since which a resident reads their flat's posts", () => {
+  const NINA = { ...TOM, name: "Nina", email: "nina@example.com" };
+  const edit = (changes) => (house) =>
+    records("updateContact", { id: house.contactId, ...changes });
+  const send =
+    (...rows) =>
+    (house) =>
+      house.send(rows);
+  const loadSince = async ({ userId }) =>
+    (await residency.call("residency.residentSince", { userIds: [userId] })).homes[0]
+      .since;
+  const countsFirstDay = async (house) => (await loadSince(house)) < "2022";
+  const { name, email } = NINA;
+
+  it.each([
+    ["has a corrected address", edit({ email }), true],
+    [
+      "has a name that is confirmed as a correction",
+      edit({ name, email, isSamePerson: true }),
+      true,
+    ],
+    [
+      "was overwritten with a first day",
+      edit({ name, email, from: "2021-01-01", isSamePerson: false }),
+      true,
+    ],
+    ["was imported next to a flatmate's", send(TOM, NINA), true],
+    ["was overwritten without a first day", edit({ name, email }), false],
+    ["was typed over the previous person's row", send(NINA), false],
+    ["got another name from an import", send({ ...TOM, name }), false],
+  ])(
+    "is the first day of an entry only if it is hers: one that %s",
+    async (_, change, counts) => {
+      const house = await openWith(TOM);
+      await change(house);
+      const people = await house.people();
+      const entry = people.find((person) => person.email === email) ?? people[0];
+      billing.users.set(house.userId, { displayName: "Nina", email: entry.email });
+      const { id } = await house.claim();
+      expect(await countsFirstDay(house)).toBe(counts);
+      expect((await records("getResidency", { id })).isFirstDayUnconfirmed).toBe(
+        counts ? undefined : true,
+      );
+      await records("updateResidency", { id, from: entry.from });
+      expect(await countsFirstDay(house)).toBe(true);
+    },
+  );
+
+  it("is the end of the first day, or the verification if that is earlier, also after a corrected last day", async () => {
+    const house = await openWith(TOM, true);
+    const { residencyId: id } = house;
+    const { timeZone } = await records("getBuilding", { id: house.id });
+    expect(await loadSince(house)).toBe(endOfDay(TOM.from, timeZone).toISOString());
+    const { createdAt } = await records("updateResidency", { id, from: billing.day() });
+    expect(await loadSince(house)).toBe(createdAt);
+    await records("endResidency", { id });
+    billing.clock.advance(1_000);
+    await records("updateResidency", { id, to: null });
+    expect(await loadSince(house)).toBe(createdAt);
+  });
+
+  it.each([
+    ["is unchanged", () => {}, TOM, true],
+    ["was overwritten", edit({ name, email }), NINA, false],
+    ["was typed over the previous person's row", send(NINA), NINA, false],
+  ])(
+    "is migrated for an entry of release 2.0.0 that %s",
+    async (_, change, person, counts) => {
+      const house = await openWith(TOM);
+      billing.clock.advance(1_000);
+      await change(house);
+      billing.users.set(house.userId, { displayName: person.name, email: person.email });
+      await house.claim();
+      for (const collection of ["contacts", "residencies"])
+        await residency.db
+          .collection(collection)
+          .updateMany(
+            { unitId: house.unitId },
+            { $unset: { confirmedFrom: "", isFirstDayOwn: "" } },
+          );
+      await confirmFirstDays(residency.db);
+      expect(await countsFirstDay(house)).toBe(counts);
     },
   );
 });

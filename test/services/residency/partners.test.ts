@@ -61,6 +61,27 @@ it("lists and invites the partner only when a manager confirms, and until the re
   expect(await listRequests(unitId)).toEqual([]);
 });
 
+it("shows the resident her partner, and takes no second request for him", async () => {
+  const { id, unitId, asAnn } = await moveInAndAsk();
+  await asAdmin("residency.createContact", {
+    id: unitId,
+    name: "Olga",
+    relation: "family",
+  });
+  await confirm(id);
+  expect((await asAnn("residency.getResidency", { id })).partners).toEqual([
+    { name: "Pat Pine" },
+  ]);
+  expect(await residency.published("partner_request.closed", { unitId })).toMatchObject([
+    { partnerName: "Pat Pine" },
+  ]);
+  const request = { id, name: "Pat", email: "pat@example.com" };
+  await expect(asAnn("residency.requestPartner", request)).rejects.toMatchObject({
+    code: "CONTACT_EXISTS",
+  });
+  await asAnn("residency.requestPartner", { ...request, email: "kim@example.com" });
+});
+
 it("does not confirm another address than the one that the manager has seen", async () => {
   const { id, unitId, asAnn } = await moveInAndAsk();
   const other = { id, name: "Pat Pine", email: "other@example.com" };

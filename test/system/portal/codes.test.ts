@@ -13,6 +13,7 @@ import {
   row,
   sees,
   submitDialog,
+  uploadCsv,
 } from "../../support/fixtures/portal-steps.ts";
 
 const { rest, admin, manager, buildingId, unitId, logIn } = await setUpPortal();
@@ -79,14 +80,76 @@ describeInChromium("joining a flat", () => {
 
     const page = await logIn(manager, "/app/people/claims");
     await link(page, "Pat Pine").click();
+    await link(page, "A1, Lime").click();
+    await sees(page, "Requests to add somebody");
+    await look(page, "partner-request-in-flat");
+    await link(page, "Pat Pine").click();
     await sees(page, "pat@example.com");
     await look(page, "partner-request");
     await openByKeyboard(page, "Confirm");
-    await sees(page, "Invitations on their way: 1");
+    await sees(page, "Pat Pine gets an invitation.");
     await link(page, "A1, Lime").click();
     await button(row(page, "Pat Pine"), "Withdraw the invitation and delete").waitFor();
     await rest.settled();
     expect(await listTitles(rita)).toContain("Your request was confirmed");
+    await phone.reload();
+    await sees(phone, "Living here too");
+    await openByKeyboard(phone, "Add somebody who lives with you");
+    await fill(phone, { Name: "Pat Pine", "E-mail": "pat@example.com" });
+    await phone.getByRole("dialog").locator("[type=submit]").click();
+    await sees(phone, "This person is already listed in your flat.");
+    await look(phone, "partner-again");
+  });
+
+  it("a manager erases a former tenant, and is warned by an import and by his request to join", async () => {
+    const { id: flatId } = await post(`${building}/units`, { name: "Z9" });
+    const { id } = await post(`/units/${flatId}/contacts`, {
+      name: "Tim",
+      from: "2020-01-01",
+    });
+    await rest.as(manager).patch(`/contacts/${id}`, { to: "2025-03-31" });
+    const page = await logIn(manager, `/app/people/${buildingId}/${flatId}`);
+    const open = (path) => page.goto(new URL(path, page.url()).href);
+    await button(row(page, "Tim"), "Delete").click();
+    await page.getByLabel("Erase the name and contact details too").check();
+    await look(page, "erase-leaver");
+    await submitDialog(page);
+
+    await open("/app/people/import");
+    await uploadCsv(page, ["Flat;Name", "Z9;Tim"]);
+    await sees(page, "Is Tim that person?");
+    await look(page, "import-erased-stay");
+    await page.getByLabel("Yes: leave the line out").check();
+    await button(page, "Import").click();
+    await sees(page, "New flats: 0, new people: 0");
+
+    const tim = await rest.newPerson(admin, "Tim");
+    await rest.ok(201, rest.as(tim).post("/residencies", { unitId: flatId }));
+    await open("/app/people/claims");
+    await sees(page, "This may be the person who moved out");
+    await link(page, "Tim").click();
+    await button(page, "Confirm").click();
+    await page
+      .getByRole("dialog")
+      .getByText("This may be the person who moved out")
+      .waitFor();
+    await look(page, "request-of-former-tenant");
+  });
+
+  it("a manager confirms a first day that an overwritten entry has kept", async () => {
+    const { id: flatId } = await post(`${building}/units`, { name: "Z8" });
+    const { id } = await post(`/units/${flatId}/contacts`, {
+      name: "Tom",
+      from: "2012-01-01",
+    });
+    const nina = await rest.newPerson(admin, "Nina");
+    await rest.as(manager).patch(`/contacts/${id}`, { name: "Nina", email: nina.email });
+    const { body } = await rest.as(nina).post("/residencies", { unitId: flatId });
+    const page = await logIn(manager, `/app/residencies/${body.id}`);
+    await sees(page, "may be left over from the previous person");
+    await look(page, "unconfirmed-first-day");
+    await button(page, "Confirm the first day").click();
+    await button(page, "Confirm the first day").waitFor({ state: "detached" });
   });
 
   it("a tenant who has joined before his first day is not asked for a code", async () => {

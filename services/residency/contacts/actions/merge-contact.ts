@@ -4,7 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { loadPlaceNames } from "../../buildings/place-names.ts";
 import { ContactClaimedError, MergeImpossibleError } from "../../errors.ts";
 import { publishContactListUpdated } from "../../events.ts";
-import type { ResidencyDoc } from "../../model.ts";
+import { getConfirmedFirstDay, type ResidencyDoc } from "../../model.ts";
 import { contacts, findManagedContact, residencies } from "../../repository.ts";
 import { changeStay } from "../../residencies/change-stay.ts";
 import { checkDayOrder } from "../../residencies/stay.ts";
@@ -16,6 +16,7 @@ import {
   rethrowDuplicateContact,
   viewContact,
 } from "../contacts.ts";
+import { hasOwnFirstDay } from "../first-day.ts";
 
 /**
  * Loads the other entry of the contact's unit, which has a residency, a contact, or both.
@@ -66,6 +67,18 @@ function absorb(contact: ContactDoc, duplicate: ContactDoc): ContactDoc {
   };
 }
 
+/** Returns the merged entry's first day if it was entered for this person in one of the two entries, or else null. */
+function findConfirmedDay(
+  from: string | null,
+  contactDocs: (ContactDoc | undefined)[],
+  residency: ResidencyDoc | undefined,
+): string | null {
+  const isConfirmed =
+    (residency && getConfirmedFirstDay(residency) === from) ||
+    contactDocs.some((contact) => contact?.from === from && hasOwnFirstDay(contact));
+  return isConfirmed ? from : null;
+}
+
 /**
  * Merges two entries of a unit that are one person. It changes no balance: payer accounts are linked, and issued fees
  * are corrected, by billing's own routes.
@@ -85,9 +98,15 @@ export const mergeContact = implement(
         to: [contact.to, other?.to].filter(Boolean).sort()[0] ?? null,
       };
       checkDayOrder(details);
+      const confirmedFrom = findConfirmedDay(
+        details.from,
+        [contact, duplicate],
+        residency,
+      );
       const merged: ContactDoc = {
         ...(duplicate ? absorb(contact, duplicate) : contact),
         ...details,
+        isFirstDayOwn: confirmedFrom !== null,
         userId: residency?.userId ?? null,
       };
       await contacts(tx).deleteMany({
@@ -96,7 +115,8 @@ export const mergeContact = implement(
       await contacts(tx).insertOne(merged).catch(rethrowDuplicateContact);
       if (residency) {
         const contactId = getRecordId(merged) ?? id;
-        await changeStay(tx, { ...residency, contactId }, details, actor.userId);
+        const changes = { ...details, confirmedFrom };
+        await changeStay(tx, { ...residency, contactId }, changes, actor.userId);
       }
       publishContactListUpdated(tx, contact.buildingId, actor.userId, {
         changed: 1,

@@ -31,6 +31,7 @@ import {
   listInheritedDetails,
   mayBeNewPerson,
 } from "../correct-contact.ts";
+import { trackFirstDay } from "../first-day.ts";
 import { buildOfferJob } from "../offers.ts";
 
 /** Returns whether somebody lives in the unit as this contact, also if they have joined with a code. */
@@ -120,7 +121,11 @@ export const updateContact = implement(
     return store.inTransaction(async (tx) => {
       const collection = contacts(tx);
       const oldContact = await findManagedContact(collection, id, actor);
-      const updatedContact = await reviseContact(tx, oldContact, changes, isSamePerson);
+      const updatedContact = trackFirstDay(
+        oldContact,
+        await reviseContact(tx, oldContact, changes, isSamePerson),
+        isSamePerson,
+      );
       if (oldContact.to && updatedContact.to !== oldContact.to)
         updatedContact.formerLastDays = [
           ...(oldContact.formerLastDays ?? []),

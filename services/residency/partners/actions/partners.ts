@@ -12,12 +12,13 @@ import {
   rethrowDuplicateContact,
 } from "../../contacts/contacts.ts";
 import { invite } from "../../contacts/invitations.ts";
-import { PartnerRequestError } from "../../errors.ts";
+import { ContactExistsError, PartnerRequestError } from "../../errors.ts";
 import { buildResidencyPayload, publishContactListUpdated } from "../../events.ts";
 import type { ResidencyDoc } from "../../model.ts";
 import { contacts, residencies } from "../../repository.ts";
 import { lockActiveUnit } from "../../residencies/admit.ts";
 import { loadForDecision, loadUnit } from "../../residencies/decide.ts";
+import { buildFamilyFilter } from "../listed-partners.ts";
 
 const hasJoined = ({ status }: ResidencyDoc): boolean =>
   status === "verified" || status === "upcoming";
@@ -29,7 +30,8 @@ async function closeRequest(
   actorId: string,
 ): Promise<ResidencyDoc> {
   const next = await save(tx, residencies, residency, { partnerRequest: null });
-  const payload = { ...buildResidencyPayload(next), outcome, actorId };
+  const partnerName = residency.partnerRequest?.name ?? null;
+  const payload = { ...buildResidencyPayload(next), outcome, partnerName, actorId };
   tx.publish("partner_request.closed", payload, aggregateOf(next));
   return next;
 }
@@ -42,6 +44,9 @@ export const requestPartner = implement("residency.requestPartner", (context) =>
       throw new ForbiddenError("A manager adds people to the contact list directly.");
     if (!hasJoined(residency) || residency.partnerRequest)
       throw new PartnerRequestError();
+    const familyFilter = buildFamilyFilter(residency.unitId, tx.now);
+    if (await contacts(tx).findOne({ ...familyFilter, email: partnerRequest.email }))
+      throw new ContactExistsError();
     const next = await save(tx, residencies, residency, { partnerRequest });
     const { actorId: _, ...payload } = buildResidencyPayload(next);
     const { name: unitName } = await loadUnit(tx, next.unitId);
@@ -77,6 +82,7 @@ export const confirmPartner = implement("residency.confirmPartner", (context) =>
       to,
       userId: null,
       vouchedBy: actorId,
+      broughtBy: residency.userId,
       createdAt: tx.now,
     };
     await contacts(tx).insertOne(contact).catch(rethrowDuplicateContact);

@@ -35,6 +35,7 @@ export const addResident = implement(
         actorId: actor.userId,
         relation,
         stay: toStay(params),
+        isFirstDayOwn: true,
       } as const;
       return loadResidencyView(
         tx,

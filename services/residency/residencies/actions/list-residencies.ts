@@ -7,7 +7,7 @@ import { viewWithUserDetails } from "../claimants.ts";
 
 export const listResidencies = implement(
   "residency.listResidencies",
-  async ({ params, actor, reads, call, store }) => {
+  async ({ params, actor, reads, call, store, now }) => {
     const { buildingId, unitId, status, withPartnerRequest, ...paging } = params;
     if (buildingId !== undefined && !isManagerOf(actor, buildingId))
       throw new NotFoundError("The building");
@@ -24,7 +24,7 @@ export const listResidencies = implement(
     const page = await reads.page(filter, paging, (doc: ResidencyDoc) => doc);
     return {
       ...page,
-      items: await viewWithUserDetails({ db: store.db, call, actor }, page.items),
+      items: await viewWithUserDetails({ db: store.db, call, actor, now }, page.items),
     };
   },
 );

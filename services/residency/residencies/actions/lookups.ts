@@ -1,7 +1,8 @@
 /** Internal actions with which other services look up residents. */
 import { implement } from "#shared/domain/implement";
-import type { ResidencyDoc } from "../../model.ts";
-import { residencies } from "../../repository.ts";
+import { getConfirmedFirstDay, type ResidencyDoc } from "../../model.ts";
+import { buildings, residencies } from "../../repository.ts";
+import { endOfDay } from "../stay.ts";
 
 /**
  * Returns those of the users who were ever approved as residents of the building. It checks the verification `method`
@@ -41,6 +42,7 @@ export const ownersOf = implement(
   },
 );
 
+/** A first day counts from its end, because the previous person may have been there for a part of it. */
 export const residentSince = implement(
   "residency.residentSince",
   async ({ params: { userIds }, store: { db } }) => {
@@ -50,13 +52,19 @@ export const residentSince = implement(
         status: "verified",
       })
       .toArray();
+    const $in = residencyDocs.filter(getConfirmedFirstDay).map((doc) => doc.buildingId);
+    const buildingDocs =
+      $in.length > 0 ? await buildings(db).find({ _id: { $in } }).toArray() : [];
     return {
-      homes: residencyDocs.map(({ userId, buildingId, unitId, verifiedAt }) => ({
-        userId,
-        buildingId,
-        unitId,
-        since: verifiedAt.toISOString(),
-      })),
+      homes: residencyDocs.map((residency) => {
+        const { userId, buildingId, unitId, verifiedAt } = residency;
+        const firstDay = getConfirmedFirstDay(residency);
+        const timeZone = buildingDocs.find(({ _id }) => _id === buildingId)?.timeZone;
+        const movedInAt =
+          firstDay && timeZone ? endOfDay(firstDay, timeZone) : verifiedAt;
+        const since = new Date(Math.min(+movedInAt, +verifiedAt));
+        return { userId, buildingId, unitId, since: since.toISOString() };
+      }),
     };
   },
 );

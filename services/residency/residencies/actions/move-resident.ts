@@ -45,6 +45,7 @@ export const moveResident = implement(
         unit,
         ...joinRequest,
         ...decision,
+        isFirstDayOwn: true,
       });
       await copyContacts(tx, oldResidency, newResidency);
       if (moveDay === null) await closeNow(tx, oldResidency, "ended", { actorId });

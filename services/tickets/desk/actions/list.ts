@@ -2,7 +2,7 @@ import { mapPage } from "#backbone/contracts";
 import { isStaffOf } from "#shared/actor";
 import { loadRetiredIds } from "#shared/directory/retired-buildings";
 import { implement } from "#shared/domain/implement";
-import { buildReporterFilter, isFormerReporter } from "../../former-reporter.ts";
+import { buildReporterFilter } from "../../former-reporter.ts";
 import { loadDuplicateJobs } from "../../merging/duplicate-jobs.ts";
 import { loadDuplicates } from "../../merging/load-duplicates.ts";
 import { loadTicketNames } from "../../names.ts";
@@ -52,9 +52,7 @@ export const list = implement("tickets.list", async (context) => {
     ...(listDuplicates && { duplicates: listDuplicates(ticket._id) }),
   }));
   if (!params.covers) return views;
-  const readable = buildReporterFilter(
-    page.items.filter((ticket) => isFormerReporter(actor, ticket)),
-  );
+  const readable = buildReporterFilter(page.items, actor);
   return {
     ...views,
     items: await addCovers(context, views.items, params.covers, readable),
