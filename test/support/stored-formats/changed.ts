@@ -74,6 +74,14 @@ export const CHANGED: readonly AllowedChange[] = [
     reason: "Words of the same concept are marked too.",
   },
   {
+    format: 13,
+    route: /^\/start$/,
+    field: /^work\[\]\.count$/,
+    was: /^2$/,
+    is: /^3$/,
+    reason: "A request for a partner counts as a request to join.",
+  },
+  {
     format: 1,
     route: /^\/ops\/search\/rebuild$/,
     field: /^(state|phase|startedAt|events|documents)$/,
