@@ -18,7 +18,7 @@ import { billing } from "./billing.ts";
 import { replCommand } from "./command.ts";
 import { deliveries } from "./deliveries.ts";
 import { dlq } from "./dlq.ts";
-import { event } from "./event.ts";
+import { event, request } from "./event.ts";
 import { health } from "./health.ts";
 import { market } from "./market.ts";
 import { retention } from "./retention.ts";
@@ -33,6 +33,7 @@ export const commands: ReplCommand[] = [
   dlq,
   deliveries,
   event,
+  request,
   replCommand(eventTypes),
   user,
   billing,

@@ -52,6 +52,15 @@ export const InboxExpiredError = conflict(
   (firstFailedAt, days) => ({ firstFailedAt, inboxRetentionDays: days }),
 );
 
+/** The handler's `onDeadLetter` function has already undone the earlier steps, which a replay would not redo. */
+export const CompensatedError = conflict(
+  "DEAD_LETTER_COMPENSATED",
+  (compensatedAt: Date) =>
+    `Its onDeadLetter function compensated it at ${compensatedAt.toISOString()}, and a replay does not undo that. ` +
+    "Should the handler still run? Then replay it with force.",
+  (compensatedAt) => ({ compensatedAt }),
+);
+
 /** The body is not a valid event, so the consumer would reject the replay immediately. */
 export const NotReplayableError = invalid(
   "DEAD_LETTER_NOT_REPLAYABLE",

@@ -37,7 +37,7 @@ export const replayFields = {
   force: Type.Optional(
     Type.Boolean({
       description:
-        "Replays the dead letter even if it is older than the inbox's retention period, or if its previous replay was lost and has no result.",
+        "Replays the dead letter even if it was compensated, if it is older than the inbox's retention period, or if its previous replay was lost and has no result.",
     }),
   ),
 };

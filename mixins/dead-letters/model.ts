@@ -3,6 +3,7 @@ import { DAY_MS } from "../base/util/time/clock.ts";
 import { typedKeys } from "../base/util/values/records.ts";
 import type { DeadLetter, DeadLetterStatus } from "./dead-letter.ts";
 import {
+  CompensatedError,
   DeadLetterStateError,
   InboxExpiredError,
   NotReplayableError,
@@ -41,9 +42,9 @@ export interface ReplayConditions {
   contract: ValidationResult;
   inboxRetentionDays: number;
   /**
-   * If true, two kinds of replay are allowed that are otherwise rejected: of an event that is too old to tell whether
-   * it was handled, and of a dead letter whose previous replay has no result yet. The operator must have checked that
-   * this is safe.
+   * If true, three kinds of replay are allowed that are otherwise rejected: of an event that was compensated, of one
+   * that is too old to tell whether it was handled, and of a dead letter whose previous replay has no result yet. The
+   * operator must have checked that this is safe.
    */
   force: boolean;
   newEventId: boolean;
@@ -54,8 +55,8 @@ export interface ReplayConditions {
  * Checks that a dead letter may be replayed, and returns its new status. With `force`, an operator can repeat a replay
  * that was lost, for example because its queue was purged. The event id must then stay the same, so that the consumer
  * recognises a duplicate if both replays arrive.
- * @throws DeadLetterStateError, ReplayUnderWayError, NotReplayableError or InboxExpiredError if the replay is not
- * allowed
+ * @throws DeadLetterStateError, ReplayUnderWayError, NotReplayableError, CompensatedError or InboxExpiredError if the
+ * replay is not allowed
  */
 export function decideReplay(
   deadLetter: DeadLetter,
@@ -68,6 +69,8 @@ export function decideReplay(
       ? deadLetter.status
       : nextStatus(deadLetter.status, "replay");
   if (!contract.ok) throw new NotReplayableError(contract.code, contract.message);
+  if (!force && deadLetter.compensatedAt)
+    throw new CompensatedError(deadLetter.compensatedAt);
   if (!force && !isWithinRetention(deadLetter, inboxRetentionDays, now))
     throw new InboxExpiredError(deadLetter.firstFailedAt, inboxRetentionDays);
   return status;

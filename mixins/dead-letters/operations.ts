@@ -91,8 +91,7 @@ export class DeadLetterOperations {
 
   /**
    * Sends the dead letter's event to its consumer again.
-   * @throws DeadLetterStateError, ReplayUnderWayError, NotReplayableError or InboxExpiredError if the replay is not
-   * allowed
+   * @throws the errors of `decideReplay` if the replay is not allowed
    */
   replay({ id, ...options }: DeadLetterParams<"replay">): Promise<DetailView> {
     return this.#changeAndShow(id, (deadLetter, tx) =>

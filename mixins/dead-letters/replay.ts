@@ -18,8 +18,7 @@ import { type PartialEnvelope, parseEnvelopeFields } from "./incoming.ts";
 /**
  * Enqueues the outbox row that sends the event again, and returns the change to the dead letter, which the caller must
  * store.
- * @throws DeadLetterStateError, ReplayUnderWayError, NotReplayableError or InboxExpiredError if the replay is not
- * allowed
+ * @throws the errors of `decideReplay` if the replay is not allowed
  */
 export async function prepareReplay(
   archive: Archive,

@@ -2,6 +2,7 @@
 import Type, { type Static } from "typebox";
 import {
   closed,
+  described,
   Id,
   nullable,
   oneOf,
@@ -40,6 +41,35 @@ export const RunNowParams = Type.Object({ kind: Kind }, closed);
 export const RetryJobParams = Type.Object({ id: Id }, closed);
 export const DiscardJobParams = Type.Object({ id: Id, reason: text(500) }, closed);
 
+const Key = Type.String({ maxLength: 2_000 });
+export const ListWaitingJobsParams = Type.Object(
+  {
+    kind: Kind,
+    key: Type.Optional(described(Key, "Only the jobs whose key begins with this string")),
+    limit: ListJobsParams.properties.limit,
+  },
+  closed,
+);
+export const RunJobParams = Type.Object(
+  { kind: Kind, key: Key, reason: Type.Optional(text(500)) },
+  closed,
+);
+export const CancelJobParams = Type.Object(
+  { kind: Kind, key: Key, reason: text(500) },
+  closed,
+);
+
+export const WaitingJobSchema = Type.Object({
+  service: Type.String(),
+  kind: Type.String(),
+  key: Type.String(),
+  dueAt: Time,
+  isRunning: Type.Boolean(),
+  failures: Type.Integer(),
+  lastErrorCode: nullable(Type.String()),
+  requestId: nullable(Type.String()),
+});
+
 export const FailedJobSchema = Type.Object({
   id: Type.String(),
   service: Type.String(),
@@ -61,3 +91,5 @@ export const FailedJobSchema = Type.Object({
 
 export type ListJobs = Static<typeof ListJobsParams>;
 export type FailedJob = Static<typeof FailedJobSchema>;
+export type ListWaitingJobs = Static<typeof ListWaitingJobsParams>;
+export type WaitingJob = Static<typeof WaitingJobSchema>;

@@ -14,3 +14,9 @@ export const FailedJobStateError = conflict(
  * ended.
  */
 export const ScheduleBusyError = conflict("SCHEDULE_BUSY", (message: string) => message);
+
+/** Thrown if an operator wants to run or cancel a job that is running or belongs to a schedule, or to run a paused one. */
+export const WaitingJobStateError = conflict(
+  "WAITING_JOB_STATE",
+  (message: string) => message,
+);

@@ -103,25 +103,34 @@ export async function keepFailedJob(
 ): Promise<void> {
   const { kind, lane, data, cause } = job;
   const key = job._id.slice(toStoredKind(tx.db, kind).length + 1);
-  const mentions = [...new Set(listMentions([key, data]))].slice(0, MAX_MENTIONS);
-  const _id = newId();
-  failedJobs(tx).later.insertOne({
-    _id,
+  await insertFailedJob(tx, {
     service,
     kind,
     key,
     data,
     cause,
-    mentions,
     failures,
     ...(lane && { lane }),
     error: toErrorReport(error),
     ...(giveUpError && { giveUpError }),
-    failedAt: tx.now,
     status: "open",
   });
+}
+
+type NewFailedJob = Omit<FailedJobDoc, "_id" | "failedAt">;
+
+/** Records an operator's decision about a job that has not failed, as an entry that is already closed. */
+export const keepDecision = async (tx: Tx, fields: NewFailedJob): Promise<FailedJob> =>
+  toView(await insertFailedJob(tx, { ...fields, closedAt: tx.now }));
+
+async function insertFailedJob(tx: Tx, fields: NewFailedJob): Promise<FailedJobDoc> {
+  const { key, data } = fields;
+  const mentions = [...new Set(listMentions([key, data]))].slice(0, MAX_MENTIONS);
+  const doc = { _id: newId(), ...fields, mentions, failedAt: tx.now };
+  failedJobs(tx).later.insertOne(doc);
   if ((await findErasedIds(tx, mentions)).size > 0)
-    failedJobs(tx).later.updateOne({ _id }, ERASE_UPDATE);
+    failedJobs(tx).later.updateOne({ _id: doc._id }, ERASE_UPDATE);
+  return doc;
 }
 
 /**

@@ -43,7 +43,7 @@ const NO_JOBS = {
   lastError: null,
 };
 
-const IS_RUNNING = { $gt: ["$leasedUntil", "$$NOW"] };
+export const IS_RUNNING = { $gt: ["$leasedUntil", "$$NOW"] };
 const countIf = (condition: object) => ({ $sum: { $cond: [condition, 1, 0] } });
 
 /**

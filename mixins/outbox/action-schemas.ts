@@ -97,6 +97,18 @@ export type RetryFailedRequest = Static<typeof RetryFailedParams>;
 export type DiscardFailedRequest = Static<typeof DiscardFailedParams>;
 export type FailedRow = Static<typeof FailedRowSchema>;
 
+/** `traceRequest` stops after it has found more than this many events. */
+export const MAX_REQUEST_EVENTS = 500;
+export const TraceRequestParams = Type.Object(
+  {
+    requestId: Type.String({ minLength: 1, maxLength: 255 }),
+    from: Type.Optional(Time),
+    to: Type.Optional(Time),
+  },
+  closed,
+);
+export type RequestSearch = Static<typeof TraceRequestParams>;
+
 /** The counts and times that describe a service's outbox. */
 export interface OutboxState {
   service: string;

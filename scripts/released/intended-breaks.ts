@@ -5,6 +5,7 @@
  */
 export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "Pictures and videos lose all hidden data": [],
+  "A compensated dead letter is replayed only with `force`": [],
   "An import asks about a row that may be an erased stay": [
     "route POST /api/v1/buildings/{id}/import: takes /query answers",
     "route POST /api/v1/buildings/{id}/contacts: takes /query answers",

@@ -71,6 +71,7 @@ const ConsumerHistory = Type.Object({
       code: Type.String(),
       edited: Type.Boolean(),
       deadAt: Time,
+      compensatedAt: nullable(Time),
       replayedAs: Type.Array(Type.String()),
     }),
   ),
@@ -91,7 +92,7 @@ const EventHistory = Type.Object({
   }),
   committed: nullable(Type.Object({ service: Type.String(), at: Time })),
   published: Type.Object({
-    state: oneOf("published", "pending", "unroutable", "failed", "unknown"),
+    state: oneOf("published", "delayed", "pending", "unroutable", "failed", "unknown"),
     at: nullable(Time),
     reason: nullable(Type.String()),
   }),

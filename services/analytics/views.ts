@@ -4,13 +4,6 @@ import type { EventDoc } from "./event-doc.ts";
 
 export type LoggedEvent = ResultOf<"analytics.showSaga">["items"][number];
 
-/**
- * Formats a date as an ISO string, or returns null if there is none. It also accepts a string, because a date in
- * another node's response arrives as a string.
- */
-export const toIso = (date: Date | string | null | undefined): string | null =>
-  date ? new Date(date).toISOString() : null;
-
 export const viewLoggedEvent = ({
   _id,
   payload: _payload,

@@ -6,10 +6,14 @@
 import Type from "typebox";
 import {
   bulkSchemas,
+  CancelJobParams,
   DiscardJobParams,
   FailedJobSchema,
   ListJobsParams,
+  ListWaitingJobsParams,
+  RunJobParams,
   RunNowParams,
+  WaitingJobSchema,
 } from "#backbone/operations";
 import { action } from "#shared/contract";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
@@ -190,6 +194,27 @@ export const clusterActions = {
     params: { service: JobOwner, ...RunNowParams.properties },
     result: Type.Object({ service: Type.String(), kind: Type.String(), dueAt: Time }),
     rest: { method: "POST", path: "/ops/jobs/run" },
+  }),
+  listWaitingJobs: action({
+    summary: "List the waiting and running jobs of one type, without their data",
+    access: "observer",
+    params: { ...ListWaitingJobsParams.properties, service: Type.Optional(JobOwner) },
+    result: Type.Object({ items: Type.Array(WaitingJobSchema), unavailable }),
+    rest: { method: "GET", path: "/ops/jobs/waiting" },
+  }),
+  runWaitingJob: action({
+    summary: "Run a waiting job now, and record this among the retried jobs",
+    access: "admin",
+    params: { service: JobOwner, ...RunJobParams.properties },
+    result: FailedJobSchema,
+    rest: { method: "POST", path: "/ops/jobs/waiting/run" },
+  }),
+  cancelWaitingJob: action({
+    summary: "Cancel a waiting job for good, and record this among the discarded jobs",
+    access: "admin",
+    params: { service: JobOwner, ...CancelJobParams.properties },
+    result: FailedJobSchema,
+    rest: { method: "POST", path: "/ops/jobs/waiting/cancel" },
   }),
   listFailedJobs: action({
     summary:

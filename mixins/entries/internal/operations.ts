@@ -47,6 +47,7 @@ export {
 export { page } from "../../dead-letters/fields.ts";
 export { parseEnvelopeFields } from "../../dead-letters/incoming.ts";
 export { DeadLetterOperations } from "../../dead-letters/operations.ts";
+export { askCluster } from "../../extras/operations/ask.ts";
 export type { BulkCommand } from "../../extras/operations/bulk/command.ts";
 export * as bulk from "../../extras/operations/bulk/commands.ts";
 export { checkSelection } from "../../extras/operations/bulk/model.ts";
@@ -61,6 +62,10 @@ export { createBulkJob } from "../../extras/operations/bulk/step.ts";
 export { listConsoleFiles } from "../../extras/operations/console/files.ts";
 export { consoleRoute } from "../../extras/operations/console/route.ts";
 export { ClusterLetters } from "../../extras/operations/dead-letters.ts";
+export {
+  buildEventHistory,
+  type EventRecords,
+} from "../../extras/operations/event-history.ts";
 export { type Gathered, gatherFrom } from "../../extras/operations/gather.ts";
 export { ClusterJobs } from "../../extras/operations/jobs.ts";
 export { ClusterOutboxes } from "../../extras/operations/outboxes.ts";
@@ -74,10 +79,14 @@ export { describePause, PAUSES, type PauseDoc } from "../../installation/pauses.
 export { readReleases, retireService } from "../../installation/record.ts";
 export { hasEverStarted, removeIfUnused } from "../../installation/unused-services.ts";
 export {
+  CancelJobParams,
   DiscardJobParams,
   FailedJobSchema,
   ListJobsParams,
+  ListWaitingJobsParams,
+  RunJobParams,
   RunNowParams,
+  WaitingJobSchema,
 } from "../../jobs/action-schemas.ts";
 export { FAILED_JOBS } from "../../jobs/failed-jobs.ts";
 export { loadJobsState } from "../../jobs/state.ts";
@@ -95,14 +104,11 @@ export { countPublishedBefore } from "../../outbox/retention.ts";
 export { OUTBOX, type OutboxRow } from "../../outbox/row.ts";
 export { FORGET_TOKEN_UPDATE, LEASE_ID, type LeaseDoc } from "../../relay/lease-rules.ts";
 export { jobActions } from "../../service/job-actions.ts";
-export {
-  type EventTrace,
-  outboxActions,
-  type TracedRow,
-} from "../../service/operator-actions.ts";
+export { outboxActions } from "../../service/operator-actions.ts";
 export {
   ListPausesParams,
   PauseParams,
   PauseSchema,
   ResumeParams,
 } from "../../service/pause-actions.ts";
+export type { EventTrace } from "../../service/trace-actions.ts";

@@ -20,6 +20,7 @@ export {
 export { replCommands } from "../../extras/operations/repl/commands.ts";
 export { complete } from "../../extras/operations/repl/complete.ts";
 export { createDlqCommand } from "../../extras/operations/repl/dlq.ts";
+export { createEventCommand } from "../../extras/operations/repl/event.ts";
 export { eventTypes, retire } from "../../extras/operations/repl/installation.ts";
 export { jobs } from "../../extras/operations/repl/jobs.ts";
 export { monitor } from "../../extras/operations/repl/monitor.ts";
@@ -27,6 +28,7 @@ export { outbox } from "../../extras/operations/repl/outbox.ts";
 export { pauseCommands } from "../../extras/operations/repl/pauses.ts";
 export { queues } from "../../extras/operations/repl/queues.ts";
 export { relay } from "../../extras/operations/repl/relay.ts";
+export { request } from "../../extras/operations/repl/request.ts";
 export {
   type Column,
   formatAge,

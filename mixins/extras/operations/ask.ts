@@ -9,6 +9,7 @@ import { SetupError } from "../../base/util/errors/setup-error.ts";
 import { checkHealth } from "../../health/health.ts";
 import { listQueues } from "../../relay/list-queues.ts";
 import { ClusterLetters } from "./dead-letters.ts";
+import { loadEventHistory, loadRequestHistory } from "./events.ts";
 import { ClusterJobs } from "./jobs.ts";
 import { type AskService, ClusterOutboxes } from "./outboxes.ts";
 
@@ -81,6 +82,7 @@ function createRequestHandlers(
   const deadLetters = createDeadLetterClient(broker, call);
   const outboxes = new ClusterOutboxes(...discoverServices(broker, call, "outboxState"));
   const jobs = new ClusterJobs(...discoverServices(broker, call, "jobsState"));
+  const tracers = discoverServices(broker, call, "traceEvent");
   return {
     ...(broker.backbone && { health: () => checkHealth(broker) }),
     queues: () =>
@@ -93,8 +95,13 @@ function createRequestHandlers(
     listFailedRows: (params) => outboxes.listFailed(params),
     retryFailedRow: (params) => outboxes.retryFailed(params),
     discardFailedRow: (params) => outboxes.discardFailed(params),
+    showEvent: (params) => loadEventHistory(...tracers, params),
+    showRequest: (params) => loadRequestHistory(...tracers, params),
     jobs: () => jobs.states(),
     runSchedule: (params) => jobs.runNow(params),
+    listWaitingJobs: (params) => jobs.listWaiting(params),
+    runWaitingJob: (params) => jobs.runWaiting(params),
+    cancelWaitingJob: (params) => jobs.cancelWaiting(params),
     listFailedJobs: (params) => jobs.listFailed(params),
     retryFailedJob: (params) => jobs.retryFailed(params),
     discardFailedJob: (params) => jobs.discardFailed(params),

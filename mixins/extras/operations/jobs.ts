@@ -1,7 +1,12 @@
 /** Reads and controls the background jobs of all services in the cluster, including the permanently failed jobs. */
 
 import { NotFoundError } from "../../base/util/errors/errors.ts";
-import type { FailedJob, ListJobs } from "../../jobs/action-schemas.ts";
+import type {
+  FailedJob,
+  ListJobs,
+  ListWaitingJobs,
+  WaitingJob,
+} from "../../jobs/action-schemas.ts";
 import type { JobsOfKind } from "../../jobs/state.ts";
 import { gatherFrom } from "./gather.ts";
 import { type AskService, toIsoTime } from "./outboxes.ts";
@@ -10,6 +15,8 @@ interface JobRef {
   service: string;
   id: string;
 }
+
+type WaitingJobRef = Record<"service" | "kind" | "key", string> & { reason?: string };
 
 /**
  * Calls the job actions of the cluster's services. A method throws NotFoundError if it is given a service that has no
@@ -40,13 +47,12 @@ export class ClusterJobs {
     return { items: responses.flat(), unavailable };
   }
 
-  async listFailed({ service, ...params }: ListJobs & { service?: string }) {
-    const { answers: responses, unavailable } = await gatherFrom(
-      service === undefined ? this.#services : [service],
-      (serviceName) =>
-        this.#callService<{ items: FailedJob[] }>(serviceName, "failedJobs.list", params),
-    );
-    return { items: responses.flatMap(({ items }) => items), unavailable };
+  listFailed(params: ListJobs & { service?: string }) {
+    return this.#list<FailedJob>("failedJobs.list", params);
+  }
+
+  listWaiting(params: ListWaitingJobs & { service?: string }) {
+    return this.#list<WaitingJob>("waitingJobs.list", params);
   }
 
   runNow({
@@ -58,12 +64,28 @@ export class ClusterJobs {
     return this.#callService(service, "jobsRunNow", params);
   }
 
+  runWaiting({ service, ...params }: WaitingJobRef): Promise<FailedJob> {
+    return this.#callService(service, "waitingJobs.run", params);
+  }
+
+  cancelWaiting({ service, ...params }: WaitingJobRef): Promise<FailedJob> {
+    return this.#callService(service, "waitingJobs.cancel", params);
+  }
+
   retryFailed({ service, ...params }: JobRef): Promise<FailedJob> {
     return this.#callService(service, "failedJobs.retry", params);
   }
 
   discardFailed({ service, ...params }: JobRef & { reason: string }): Promise<FailedJob> {
     return this.#callService(service, "failedJobs.discard", params);
+  }
+
+  async #list<T>(action: string, { service, ...params }: { service?: string }) {
+    const { answers: responses, unavailable } = await gatherFrom(
+      service === undefined ? this.#services : [service],
+      (serviceName) => this.#callService<{ items: T[] }>(serviceName, action, params),
+    );
+    return { items: responses.flatMap(({ items }) => items), unavailable };
   }
 
   async #callService<R>(service: string, action: string, params: object): Promise<R> {

@@ -75,6 +75,7 @@ function buildParamValues(history: History): Record<string, string> {
     teamId: unitId,
     aggregateId: unitId,
     correlationId: unitId,
+    kind: unitId,
     from,
     createdFrom: from,
     dueFrom: from,

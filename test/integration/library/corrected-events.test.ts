@@ -212,7 +212,7 @@ it("once the `onDeadLetter` hook has run, a corrected event is not handled until
     compensatedAt,
   });
   expect(await booked()).toEqual([]);
-  await step("replay");
+  await step("replay", { force: true });
   await ground.settled();
   expect(await booked()).toEqual([900]);
 });

@@ -213,7 +213,10 @@ it("a dead letter is compensated only once, and its event is then handled only i
   await waitFor(async () => (await effects("max")).length, {
     message: "the compensation",
   });
-  await broker.call("cards.deadLetters.replay", { id });
+  await expect(broker.call("cards.deadLetters.replay", { id })).rejects.toMatchObject({
+    code: "DEAD_LETTER_COMPENSATED",
+  });
+  await broker.call("cards.deadLetters.replay", { id, force: true });
   await ground.settled();
   expect((await waitForDeadLetter(broker, "cards")).episode).toBe(2);
   expect(await effects("max")).toEqual(["cards cancelled max for TypeError"]);
@@ -224,7 +227,7 @@ it("a dead letter is compensated only once, and its event is then handled only i
   await broker.call("orders.republishOutbox", { from, to: new Date().toISOString() });
   await ground.settled();
   expect(await effects("took max")).toEqual([]);
-  await broker.call("cards.deadLetters.replay", { id });
+  await broker.call("cards.deadLetters.replay", { id, force: true });
   await ground.settled();
   expect(await effects("took max")).toHaveLength(1);
 });

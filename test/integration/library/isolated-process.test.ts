@@ -213,7 +213,7 @@ describe("events", () => {
     expect(await app.service("shop").deadLetters()).toEqual([]);
 
     faults.delete("shipping vase");
-    await app.call("shipping.deadLetters.replay", { id });
+    await app.call("shipping.deadLetters.replay", { id, force: true });
     await app.settled();
     expect(await read("shipping", "vase")).toHaveLength(1);
     expect(await findDeadLetters("vase")).toEqual([]);

@@ -102,6 +102,23 @@ it.each([
   },
 );
 
+it("the console's API lists, runs and cancels a waiting job under the operator's name", async () => {
+  const job = { kind: "pack", key: "order/17" };
+  await broker
+    .getLocalService({ name: "shipping", version: 2 })
+    .transaction(null, (tx) => tx.schedule({ ...job, dueAt: "2099-01-01" }));
+  expect((await api("/jobs/waiting?kind=pack&limit=5")).items).toMatchObject([job]);
+  const request = { ...job, service: "shipping", reason: "A test." };
+  expect([
+    await api("/jobs/waiting/run", request),
+    await api("/jobs/waiting/cancel", request),
+  ]).toMatchObject([
+    { status: "retried", closedBy: "ida", error: { code: "JOB_RUN_NOW" } },
+    { status: "discarded", closedBy: "ida", error: { code: "JOB_CANCELLED" } },
+  ]);
+  expect((await api("/jobs/waiting?kind=pack")).items).toEqual([]);
+});
+
 it("a bulk replay from the console is audited under the operator's name, and pauses if its trial dead letter fails", async () => {
   await broker.getLocalService("orders").transaction(null, async (tx) => {
     for (const number of [1, 2, 3]) tx.publish("order.placed", { number });

@@ -50,6 +50,9 @@ describe("REPL commands", () => {
     ["event-types thing.*", /thing\.made +\d+ +things +analytics annex lab/],
     ["saga", /^No saga is stuck\.$/],
     ["jobs", /^(Nothing\.|service +kind +later)/],
+    ["jobs waiting --kind none", /^No such job of the kind none is waiting\./],
+    ["jobs audit", /^No steps\./],
+    ["request nothing", /^No event has the request id nothing\./],
     ["saga nothing", /No booking, job or house fee has the id nothing\./],
     ["saga resume 1", /needs an id, as `saga` shows it, and --reason/],
     [

@@ -60,6 +60,15 @@ export const opsRows: Record<string, Row> = {
     gets: failingWith(404, ADMIN),
     asks: () => ({ service: "tickets", kind: "nightly" }),
   },
+  "ops.listWaitingJobs": { gets: ADMIN, asks: () => ({ kind: "sla" }) },
+  "ops.runWaitingJob": {
+    gets: failingWith(404, ADMIN),
+    asks: () => ({ service: "tickets", kind: "sla", key: newId() }),
+  },
+  "ops.cancelWaitingJob": {
+    gets: failingWith(404, ADMIN),
+    asks: () => ({ service: "tickets", kind: "sla", key: newId(), reason: "Old." }),
+  },
   "ops.listFailedJobs": { gets: ADMIN },
   "ops.retryFailedJob": {
     gets: failingWith(404, ADMIN),

@@ -3,8 +3,8 @@ import { describe, expect, it } from "@jest/globals";
 import type { EventTrace } from "#backbone/operations";
 import { type Contract, defineContract, event } from "#shared/contract";
 import {
-  buildEventHistory,
-  type EventRecords,
+  buildLoggedHistory,
+  type LoggedRecords,
 } from "../../../services/analytics/event-history.ts";
 import { buildEventDoc, computeCounts } from "../../../services/analytics/model.ts";
 
@@ -80,12 +80,12 @@ const audit = (id: string, step: string, actorId: string): EventTrace["audit"][n
     detail: { x: 1 },
   }) as EventTrace["audit"][number];
 
-const buildHistory = (records: Partial<EventRecords>) =>
-  buildEventHistory(
+const buildHistory = (records: Partial<LoggedRecords>) =>
+  buildLoggedHistory(
     { eventId: ID, logEntry: null, traces: [], unavailable: [], ...records },
     contracts,
   );
-const getConsumerState = (records: Partial<EventRecords>, name: string) =>
+const getConsumerState = (records: Partial<LoggedRecords>, name: string) =>
   buildHistory(records)?.consumers.find((consumer) => consumer.service === name)?.state;
 
 describe("event history", () => {
@@ -260,8 +260,24 @@ describe("event history", () => {
     ).toBe("2026-01-31T09:30:02.000Z");
   });
 
-  it("returns null if no service has a record of the event", () => {
-    expect(buildHistory({ traces: [trace("tickets"), trace("ai")] })).toBeNull();
+  it("reports an event as not found only if all services have responded", () => {
+    const traces = [trace("tickets"), trace("ai")];
+    expect(() => buildHistory({ traces })).toThrow("The event was not found.");
+    expect(() => buildHistory({ traces, unavailable: ["search"] })).toThrow(
+      "search did not answer",
+    );
+  });
+
+  it("takes the publisher and the payload only from the publisher if services share an outbox", () => {
+    const outbox = [row({ republish: { at: at(59), by: "op-3" } })];
+    expect(
+      buildHistory({ traces: [trace("ai", { outbox }), trace("tickets", { outbox })] }),
+    ).toMatchObject({
+      committed: { service: "tickets" },
+      payload: { ticketId: "t" },
+      history: [{ service: "tickets" }],
+    });
+    expect(buildHistory({ traces: [trace("ai", { outbox })] }).payload).toBeNull();
   });
 });
 

@@ -34,6 +34,10 @@ export function firstIdAt(time: Date): string {
   return `${hex.slice(0, 8)}-${hex.slice(8)}-7000-8000-000000000000`;
 }
 
+/** Returns the time at which a UUIDv7 was created. Its first 12 hex digits are that time in milliseconds. */
+export const parseIdTime = (id: string): Date =>
+  new Date(Number.parseInt(id.replaceAll("-", "").slice(0, 12), 16));
+
 /**
  * Converts an application's id to a string. The id may be a non-empty string, a number, a bigint, a Buffer, or an
  * object with its own `toString`, such as an ObjectId. Returns undefined for anything else.

@@ -22,6 +22,7 @@ import {
   numberOption,
   type Output,
   omitUndefined,
+  quoteIfNeeded,
   readPagingOptions,
   stringOption,
   toKebabCase,
@@ -114,9 +115,6 @@ function buildConfirmCommand(
   });
   return ["dlq", verb, ...flags, `--until ${until}`, `--confirm ${count}`].join(" ");
 }
-
-const quoteIfNeeded = (value: string): string =>
-  /^[\w.:-]+$/.test(value) ? value : value.includes("'") ? `"${value}"` : `'${value}'`;
 
 async function startAndWait(ask: Ask, verb: Verb, params: object): Promise<Output> {
   const { id }: Bulk = await ask(START_ACTIONS[verb], params);

@@ -3,6 +3,7 @@ import { bindReplEvaluator } from "./bind-evaluator.ts";
 import { bulkCommands } from "./bulk.ts";
 import { createReplCommand, operatorId, type ReplCommand } from "./command.ts";
 import { createDlqCommand } from "./dlq.ts";
+import { createEventCommand } from "./event.ts";
 import { eventTypes, retire } from "./installation.ts";
 import { jobs } from "./jobs.ts";
 import { monitor } from "./monitor.ts";
@@ -10,6 +11,7 @@ import { outbox } from "./outbox.ts";
 import { pauseCommands } from "./pauses.ts";
 import { queues } from "./queues.ts";
 import { relay } from "./relay.ts";
+import { request } from "./request.ts";
 
 export interface ReplOptions {
   /**
@@ -34,6 +36,8 @@ export function replCommands({ meta, print }: ReplOptions = {}): ReplCommand[] {
     relay,
     queues,
     createDlqCommand(bulkCommands),
+    createEventCommand(),
+    request,
     jobs,
     eventTypes,
     retire,

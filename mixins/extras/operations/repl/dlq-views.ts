@@ -21,9 +21,9 @@ export const formatList = ({
     items,
     [
       { title: "id", value: (item) => item.id, whole: true },
-      { title: "status", value: (item) => item.status },
-      { title: "event type", value: (item) => item.eventType },
-      { title: "code", value: (item) => item.code },
+      { title: "status", value: (item) => item.status, whole: true },
+      { title: "event type", value: (item) => item.eventType, whole: true, wraps: true },
+      { title: "code", value: (item) => item.code, whole: true },
       { title: "died at", value: (item) => formatTime(item.deadAt) },
     ],
     "No dead letters.",
@@ -47,6 +47,7 @@ export const formatGroups = ({
       {
         title: "last seen",
         value: (group) => formatTime(group.lastSeen),
+        wraps: true,
         whole: true,
       },
       { title: "message", value: (group) => group.sample.message },
@@ -111,7 +112,7 @@ const formatErrors = (errors: DeadLetterResult<"show">["errors"]): string =>
         { title: "episode", value: (error) => error.episode, right: true },
         { title: "attempt", value: (error) => error.attempt, right: true },
         { title: "at", value: (error) => formatTime(error.at), whole: true },
-        { title: "code", value: (error) => error.code },
+        { title: "code", value: (error) => error.code, whole: true, wraps: true },
         { title: "message", value: (error) => error.message },
       ]);
 
@@ -120,7 +121,12 @@ const auditColumns: Column<AuditItem>[] = [
   { title: "at", value: (entry) => formatTime(entry.at), whole: true },
   { title: "step", value: (entry) => entry.step, whole: true },
   { title: "by", value: (entry) => entry.actorId },
-  { title: "dead letter", value: (entry) => entry.deadLetterId, whole: true },
+  {
+    title: "dead letter",
+    value: (entry) => entry.deadLetterId,
+    whole: true,
+    wraps: true,
+  },
   { title: "detail", value: (entry) => JSON.stringify(entry.detail) },
 ];
 

@@ -1,4 +1,5 @@
 /** The REPL command `dlq <verb> [id]`, which lists, shows and changes dead letters. */
+import { getField } from "../../../base/util/values/get-field.ts";
 import { parseConsumer } from "../../../dead-letters/dead-letter.ts";
 import {
   type Arguments,
@@ -77,10 +78,25 @@ function changeOneOrMany(
 ): Promise<Output> {
   if (bulk && args.id === undefined)
     return bulk.start(ask, args, { verb, filter: readFilter(args), options });
-  return toOutput(
-    ask(`${verb}DeadLetter`, { id: readId(args), ...options }),
-    formatDeadLetter,
-  );
+  const id = readId(args);
+  if (args.options.dryRun === true)
+    throw new UsageError(
+      `--dry-run needs a filter. For one replay, use \`dlq dry-run ${id}\`.`,
+    );
+  const request = ask(`${verb}DeadLetter`, { id, ...options });
+  return toOutput(request, formatDeadLetter).catch((error: unknown) => {
+    if (getField(error, "code") !== "DEAD_LETTER_COMPENSATED") throw error;
+    const flags = args.options.newEventId ? "--new-event-id --force" : "--force";
+    const question = String(getField(error, "message"));
+    return {
+      data: {
+        id,
+        allowed: false,
+        refusal: { code: "DEAD_LETTER_COMPENSATED", message: question },
+      },
+      text: `Nothing was replayed. ${question}\nTo do it:\ndlq replay ${id} ${flags}`,
+    };
+  });
 }
 
 const createVerbs = (bulk?: BulkCommands): Record<string, VerbHandler> => ({
@@ -191,7 +207,7 @@ export const createDlqCommand = (bulk?: BulkCommands): CommandDef => ({
     {
       option: "--force",
       description:
-        "replay: even if it is older than the inbox, or the previous replay was lost",
+        "replay: even if it was compensated, is older than the inbox, or the previous replay was lost",
     },
   ],
   words: (before, ask) =>

@@ -28,8 +28,13 @@ async function listFailedRows(ask: Ask, args: Arguments): Promise<Output> {
     [
       { title: "id", value: (row) => row.id, whole: true },
       { title: "service", value: (row) => row.service, whole: true },
-      { title: "event", value: (row) => row.eventType },
-      { title: "failed", value: (row) => formatTime(row.failedAt) },
+      { title: "event", value: (row) => row.eventType, whole: true },
+      {
+        title: "failed",
+        value: (row) => formatTime(row.failedAt),
+        whole: true,
+        wraps: true,
+      },
       { title: "why", value: (row) => row.discarded?.reason ?? row.failure ?? "" },
     ],
     state ? "There are no discarded events." : "All events can be published.",

@@ -1,6 +1,6 @@
 /**
- * The REPL command `jobs`. It counts the background jobs of each type, runs a schedule, and handles permanently failed
- * jobs.
+ * The REPL command `jobs`. It counts the background jobs of each type, runs a schedule, and handles waiting and
+ * permanently failed jobs.
  */
 import type { FailedJob } from "../../../jobs/action-schemas.ts";
 import type { ClusterJobs } from "../jobs.ts";
@@ -8,7 +8,6 @@ import {
   type Arguments,
   type Ask,
   type CommandDef,
-  integerOption,
   type Output,
   omitUndefined,
   selectVerb,
@@ -18,18 +17,29 @@ import {
 } from "./command.ts";
 import { createRetryAndDiscard } from "./failed-rows.ts";
 import { formatTable, formatTime, formatUnavailable } from "./table.ts";
+import {
+  cancelJob,
+  listDecisions,
+  listWaitingJobs,
+  readJobFilter,
+  runJob,
+} from "./waiting-jobs.ts";
 
 async function showJobs(ask: Ask): Promise<Output> {
   const data: Awaited<ReturnType<ClusterJobs["states"]>> = await ask("jobs");
   const text = formatTable(data.items, [
     { title: "service", value: ({ service }) => service, whole: true },
-    { title: "kind", value: ({ kind }) => kind },
+    { title: "kind", value: ({ kind }) => kind, whole: true },
     { title: "later", value: ({ later: laterCount }) => laterCount, right: true },
     { title: "due", value: ({ due: dueCount }) => dueCount, right: true },
     { title: "running", value: ({ running }) => running, right: true },
     { title: "failing", value: ({ failing }) => failing, right: true },
     { title: "given up", value: ({ failed }) => failed, right: true },
-    { title: "next", value: (row) => formatTime(row.nextAt ?? row.schedule?.nextAt) },
+    {
+      title: "next",
+      value: (row) => formatTime(row.nextAt ?? row.schedule?.nextAt),
+      wraps: true,
+    },
     { title: "last error", value: ({ lastError }) => lastError?.code },
   ]);
   const rows = data.items.flatMap(({ service, kind, schedule }) =>
@@ -57,10 +67,8 @@ function runSchedule(ask: Ask, args: Arguments): Promise<Output> {
 
 async function listFailedJobs(ask: Ask, args: Arguments): Promise<Output> {
   const params = omitUndefined({
-    service: stringOption(args, "service"),
-    kind: stringOption(args, "kind"),
+    ...readJobFilter(args),
     status: stringOption(args, "status"),
-    limit: integerOption(args, "limit"),
   });
   const data: Awaited<ReturnType<ClusterJobs["listFailed"]>> = await ask(
     "listFailedJobs",
@@ -72,7 +80,7 @@ async function listFailedJobs(ask: Ask, args: Arguments): Promise<Output> {
       { title: "id", value: ({ id }) => id, whole: true },
       { title: "service", value: ({ service }) => service, whole: true },
       { title: "job", value: ({ kind, key }) => `${kind}/${key}` },
-      { title: "failed", value: ({ failedAt }) => formatTime(failedAt) },
+      { title: "failed", value: ({ failedAt }) => formatTime(failedAt), wraps: true },
       { title: "why", value: ({ error }) => `${error.code}: ${error.message}` },
       { title: "in the code", value: ({ error }) => error.place, whole: true },
       { title: "closed by", value: ({ closedBy }) => closedBy },
@@ -86,7 +94,13 @@ const describeJob = ({ kind, key }: FailedJob): string => `${kind}/${key}`;
 
 const verbs = {
   failed: listFailedJobs,
-  run: runSchedule,
+  waiting: listWaitingJobs,
+  run: (ask: Ask, args: Arguments) =>
+    (args.id ?? args.options.key) === undefined
+      ? runSchedule(ask, args)
+      : runJob(ask, args),
+  cancel: cancelJob,
+  audit: listDecisions,
   ...createRetryAndDiscard("jobs", "Job", describeJob, "runs again"),
 };
 
@@ -94,23 +108,29 @@ export const jobs: CommandDef = {
   command: "jobs [verb] [id]",
   description:
     "Background jobs, timers and schedules: waiting, running and failing. `jobs failed` lists those that were given up; " +
-    "`jobs retry` runs one again, `jobs discard` closes it. `jobs run` runs a schedule now.",
+    "`jobs retry` runs one again, `jobs discard` closes it. `jobs waiting` lists the jobs of one kind; " +
+    "`jobs run` runs one of them or a schedule now, `jobs cancel` deletes one. `jobs audit` shows who did what.",
   example: "jobs failed",
   options: [
     {
       option: "--service <name>",
-      description: "failed: only of this service; retry, discard, run: whose job it is",
+      description: "Only of this service; retry, discard, run, cancel: whose job it is",
     },
     {
       option: "--kind <kind>",
-      description: "failed: only of this kind; run: which schedule",
+      description: "Only of this kind; run, cancel: which kind of job",
+    },
+    {
+      option: "--key <key>",
+      description: "waiting: only keys that begin with this; run, cancel: which job",
     },
     {
       option: "--status <status>",
       description: "failed: open (default), retried or discarded",
     },
-    { option: "--limit <n>", description: "failed: maximum number per service" },
-    { option: "--reason <text>", description: "discard: why" },
+    { option: "--limit <n>", description: "Maximum number per service" },
+    { option: "--reason <text>", description: "discard, cancel, run: why" },
+    { option: "--confirm", description: "cancel: do it, instead of asking" },
   ],
   words: async (before) => (before.length === 0 ? Object.keys(verbs) : []),
   async run(ask, args) {

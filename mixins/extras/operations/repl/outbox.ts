@@ -5,6 +5,7 @@ import {
   type Ask,
   type CommandDef,
   type Output,
+  readTimeOption,
   selectVerb,
   stringOption,
   UsageError,
@@ -77,28 +78,6 @@ async function republish(ask: Ask, args: Arguments): Promise<Output> {
     data: { ...firstResult, items, from },
     text: text + formatUnavailable(firstResult.unavailable),
   };
-}
-
-const RELATIVE_TIME = /^(\d+)([mhd])$/;
-const UNIT_MS = { m: 60_000, h: 3_600_000, d: 24 * 3_600_000 } as const;
-
-/**
- * Reads an option that is either a time, such as `2026-11-27T10:00:00Z`, or a duration before now, such as `90m`, `2h`
- * or `3d`.
- * @returns the time in ISO 8601, or undefined if the option is not given
- */
-function readTimeOption(args: Arguments, name: string, now: number): string | undefined {
-  const value = stringOption(args, name);
-  if (value === undefined) return undefined;
-  const relative = RELATIVE_TIME.exec(value);
-  const time = relative
-    ? now - Number(relative[1]) * UNIT_MS[relative[2] as keyof typeof UNIT_MS]
-    : Date.parse(value);
-  if (Number.isNaN(time))
-    throw new UsageError(
-      `--${name} must be a time such as 2026-11-27T10:00:00Z, or 90m, 2h, 3d ago; not ${value}.`,
-    );
-  return new Date(time).toISOString();
 }
 
 const verbs: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {

@@ -4,7 +4,7 @@
  * Returns the terminal's width, or 100 if the output goes to a pipe. It returns at least 60, because otherwise the
  * labels would leave no room for the values.
  */
-const terminalWidth = (): number => Math.max(process.stdout.columns || 100, 60);
+export const terminalWidth = (): number => Math.max(process.stdout.columns || 100, 60);
 const GAP = "  ";
 
 export interface Column<T> {
@@ -14,6 +14,8 @@ export interface Column<T> {
   whole?: boolean;
   /** If true, the column is aligned to the right. */
   right?: boolean;
+  /** If true and the table is too wide, each row gets a second line, which begins with this column. */
+  wraps?: boolean;
 }
 
 const formatCell = (value: string | number | boolean | null | undefined): string =>
@@ -29,6 +31,28 @@ export function formatTable<T>(
   emptyText = "Nothing.",
 ): string {
   if (rows.length === 0) return emptyText;
+  const width = terminalWidth();
+  const wrapAt = columns.findIndex(({ wraps }) => wraps);
+  const lines = formatLines(rows, columns, wrapAt < 0 ? width : Number.POSITIVE_INFINITY);
+  if (wrapAt < 0 || lines.every((line) => line.length <= width)) return lines.join("\n");
+  const secondLines = formatLines(rows, columns.slice(wrapAt), width - GAP.length);
+  const [titles = [], rules = [], ...rowLines] = formatLines(
+    rows,
+    columns.slice(0, wrapAt),
+    width,
+  ).map((line, index) =>
+    secondLines[index] ? [line, GAP + secondLines[index]] : [line],
+  );
+  const rule = "-".repeat(Math.max(...rules.map((line) => line.length)));
+  return [...titles, rule, ...rowLines.flat()].join("\n");
+}
+
+/** Returns the titles, a rule, and a line for each row. */
+function formatLines<T>(
+  rows: readonly T[],
+  columns: readonly Column<T>[],
+  maxWidth: number,
+): string[] {
   const cells = rows.map((row) => columns.map((column) => formatCell(column.value(row))));
   const widths = columns.map((column, index) =>
     Math.max(column.title.length, ...cells.map((row) => row[index]?.length ?? 0)),
@@ -41,7 +65,7 @@ export function formatTable<T>(
   const computeOverflow = () =>
     widths.reduce((sum, width) => sum + width, 0) +
     GAP.length * (columns.length - 1) -
-    terminalWidth();
+    maxWidth;
   for (let overflow = computeOverflow(); overflow > 0; overflow--) {
     const shrinkableWidths = widths.map((width, index) =>
       width > (minWidths[index] ?? 0) ? width : 0,
@@ -65,7 +89,7 @@ export function formatTable<T>(
     formatRow(columns.map(({ title }) => title)),
     formatRow(widths.map((width) => "-".repeat(width))),
     ...cells.map(formatRow),
-  ].join("\n");
+  ];
 }
 
 const pad = (text: string, width: number, alignRight: boolean): string =>

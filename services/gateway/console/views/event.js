@@ -125,7 +125,7 @@ function buildPendingEntry({ published, consumers }) {
     return {
       at: null,
       what: html`${badge(published.state)} ${published.reason ?? UNPUBLISHED_HINTS[published.state]}`,
-      tone: published.state === "pending" ? "wait" : "bad",
+      tone: ["pending", "delayed"].includes(published.state) ? "wait" : "bad",
     };
   const pendingConsumers = consumers.filter((/** @type {any} */ { state }) =>
     ["waiting", "retrying", "replaying", "unknown"].includes(state),

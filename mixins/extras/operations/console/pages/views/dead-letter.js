@@ -28,6 +28,11 @@ export async function deadLetterPage({ id, reload, fail, pause }) {
           : `Not possible: ${refusal.message}`,
       );
     }, fail);
+  const replay = () => {
+    if (!deadLetter.compensatedAt) void act("replay", {});
+    else if (confirm("It was compensated, and a replay does not undo that. Replay it?"))
+      void act("replay", { force: true });
+  };
   const discard = () => {
     const reason = prompt("Reason for discarding it:");
     if (reason) void act("discard", { reason });
@@ -99,7 +104,7 @@ export async function deadLetterPage({ id, reload, fail, pause }) {
         : []),
     ])}
     <p class="verbs">
-      ${isAllowed("replay") ? html`<button class="replays" @click=${dryRun}>Dry run</button><button class="replays" @click=${() => act("replay", {})}>Replay</button>` : nothing}
+      ${isAllowed("replay") ? html`<button class="replays" @click=${dryRun}>Dry run</button><button class="replays" @click=${replay}>Replay</button>` : nothing}
       ${isAllowed("discard") ? html`<button @click=${discard}>Discard</button>` : nothing}
       ${isAllowed("restore") ? html`<button @click=${() => act("restore", {})}>Restore</button>` : nothing}
       <span class="unsaved hint" hidden>Save the change first, or reload the page to drop it.</span>
