@@ -72,6 +72,8 @@ export interface NotificationDoc {
    */
   reached?: string[];
   readAt: Date | null;
+  /** When a command last returned the text. Its response may be stored for a day, so an erasure must find it. */
+  returnedAt?: Date;
   /**
    * Set if the notification was marked as read only because its comment was hidden or removed. It becomes unread again
    * if the comment is restored.

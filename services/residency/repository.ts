@@ -69,6 +69,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, _id: -1 } },
       { key: { userId: 1 }, sparse: true },
       { key: { email: 1 } },
+      { key: { "predecessors.contactDetails.email": 1 }, sparse: true },
       // The partial filters use `$gt: ""` instead of `$exists`, so that MongoDB uses these indexes for lookups by id.
       { key: { id: 1 }, unique: true, partialFilterExpression: { id: { $gt: "" } } },
       {
@@ -87,6 +88,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
     makeIndexes(retirementSnapshots(db), [
       { key: { "contacts.userId": 1 } },
       { key: { "contacts.email": 1 } },
+      { key: { "contacts.predecessors.contactDetails.email": 1 }, sparse: true },
       { key: { "residents.userId": 1 } },
       { key: { at: 1 }, expireAfterSeconds: SNAPSHOT_TTL_S },
     ]),

@@ -13,6 +13,10 @@ import { documentCleaning } from "./migrations/clean-files.ts";
 import { ensureContactIds } from "./migrations/contact-ids.ts";
 import { confirmFirstDays } from "./migrations/first-days.ts";
 import { reextractOutdatedTexts, reextractTextJob } from "./migrations/paragraphs.ts";
+import {
+  eraseDeletedSellers,
+  eraseDeletedSellersJob,
+} from "./migrations/predecessor-details.ts";
 import { ensureSearchWords } from "./migrations/search-words.ts";
 import { ensureShares } from "./migrations/shares.ts";
 import { ensureUnitNames } from "./migrations/unit-names.ts";
@@ -40,6 +44,7 @@ export default domain(residency, {
     ensureVerifiedAt,
     documentCleaning.migration,
     confirmFirstDays,
+    eraseDeletedSellers,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(
@@ -56,6 +61,7 @@ export default domain(residency, {
     remindJob,
     offerUnitsJob,
     eraseWithoutNameJob,
+    eraseDeletedSellersJob,
     extractTextJob,
     reextractTextJob,
     deleteDocumentFileJob,

@@ -63,11 +63,12 @@ export const read = implement("notifications.read", async ({ params, actor, stor
     };
     const doc = await notifications(tx).findOne(ownFilter);
     if (!doc) throw new NotFoundError("The notification");
-    if (doc.readAt) return view(doc);
-    await notifications(tx).updateOne(ownFilter, {
-      $set: { readAt: tx.now, updatedAt: tx.now },
-    });
-    return view({ ...doc, readAt: tx.now });
+    const changes = {
+      returnedAt: tx.now,
+      ...(!doc.readAt && { readAt: tx.now, updatedAt: tx.now }),
+    };
+    await notifications(tx).updateOne(ownFilter, { $set: changes });
+    return view({ ...doc, ...changes });
   });
 });
 

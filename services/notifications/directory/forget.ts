@@ -5,8 +5,12 @@
 
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
-import { inChunks } from "#backbone/basics";
-import { defineSecondErasureJob, type SessionCollection } from "#backbone/support";
+import { DAY_MS, earlier, inChunks } from "#backbone/basics";
+import {
+  blankAnswersWith,
+  defineSecondErasureJob,
+  type SessionCollection,
+} from "#backbone/support";
 import { failures } from "../delivery/failures.ts";
 import type { NotificationDoc } from "../model.ts";
 import {
@@ -31,6 +35,7 @@ export async function forgetPerson(
   email = "",
 ): Promise<void> {
   await notifications(tx).deleteMany({ userId });
+  await eraseStoredResponses(tx, userId);
   await withdrawPartnerQuestions(tx, { userId });
   await anonymizeMentions(notifications(tx), userId);
   await eraseQuotedTexts(tx, userId);
@@ -44,6 +49,19 @@ export async function forgetPerson(
   await pushSubscriptions(tx).deleteMany({ userId });
   await residents(tx).deleteMany({ userId });
   await roles(tx).deleteMany({ userId });
+}
+
+/** Erases the stored responses that show a notification about the user. They have the user's name, but not their id. */
+async function eraseStoredResponses(
+  tx: Tx<"notifications">,
+  userId: string,
+): Promise<void> {
+  const filter: object = {
+    $or: [{ namedId: userId }, { "authors.userId": userId }],
+    returnedAt: { $gt: earlier(tx.now, 2 * DAY_MS) },
+  };
+  const ids = (await notifications(tx).distinct("_id", filter)) as string[];
+  if (ids.length > 0) await blankAnswersWith(tx, userId, ids);
 }
 
 /** Erases the titles and reasons that a user has written from all notifications, and deletes their stored messages. */

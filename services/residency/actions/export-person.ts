@@ -2,6 +2,7 @@ import { implement } from "#shared/domain/implement";
 import { loadPlaceNames } from "../buildings/place-names.ts";
 import { type ContactDoc, viewContact } from "../contacts/contacts.ts";
 import { formerStays } from "../contacts/former-stays.ts";
+import { loadFormerContacts } from "../contacts/predecessor-details.ts";
 import { viewResidency } from "../model.ts";
 import { contacts, residencies, retirementSnapshots } from "../repository.ts";
 
@@ -30,7 +31,8 @@ export const exportPerson = implement(
         ])
         .toArray(),
     ]);
-    const userContacts = [...currentContacts, ...retiredContacts];
+    const soldContacts = email === null ? [] : await loadFormerContacts(db, email);
+    const userContacts = [...currentContacts, ...retiredContacts, ...soldContacts];
     const getPlaceNames = await loadPlaceNames(db, [...userResidencies, ...userContacts]);
     return {
       residencies: userResidencies.map((residency) =>

@@ -18,6 +18,7 @@ import { type Account, findMatchingContact } from "../residencies/occupants.ts";
 import type { ContactDoc } from "./contacts.ts";
 import { eraseFormerStays, keepErasedStays } from "./former-stays.ts";
 import { buildPayerRecord, isCurrentPayer, toPayerRecord } from "./payer-records.ts";
+import { eraseDetailsOfRecords, eraseDetailsWithEmail } from "./predecessor-details.ts";
 
 type ResidencyTx = Tx<"residency">;
 
@@ -76,6 +77,9 @@ export async function eraseDeletedUser(
     .toArray();
   const erasedContacts = await contacts(tx).find({ userId }).toArray();
   for (const residency of userResidencies) {
+    // The unit's list may have another address of the person than their account.
+    if (residency.contactId)
+      await eraseDetailsOfRecords(tx, residency.unitId, [residency.contactId]);
     const unitContacts = await contacts(tx).find({ unitId: residency.unitId }).toArray();
     // Looks for the user's entry on this unit's contact list. A request to join that was never approved has none.
     // Replacement contacts, which an earlier call of this function created for this user, are skipped.
@@ -100,7 +104,7 @@ export async function eraseDeletedUser(
   await eraseFormerStays(tx, { _id: { $in: recordIds } });
   await contacts(tx).deleteMany({ userId });
   await retirementSnapshots(tx).updateMany(
-    { "residents.userId": userId },
+    { $or: [{ "residents.userId": userId }, { "contacts.userId": userId }] },
     { $pull: { residents: { userId }, contacts: { userId } } },
   );
   await blankAnswersWith(tx, userId, [
@@ -114,6 +118,7 @@ export async function eraseDeletedUser(
  * have not joined stay listed without the address. All other contacts with the address are deleted.
  */
 export async function eraseAddress(tx: ResidencyTx, email: string): Promise<void> {
+  await eraseDetailsWithEmail(tx, email);
   const contactDocs = await contacts(tx).find({ email }).toArray();
   await contacts(tx).deleteMany({ email });
   await residencies(tx).updateMany(

@@ -7,6 +7,7 @@ import { newId } from "#backbone/basics";
 import type { ResultOf } from "#shared/contract";
 import { type ContactDoc, listRecordIds } from "../contacts/contacts.ts";
 import { PAYING_RELATIONS } from "../contacts/payer-records.ts";
+import { withoutPredecessorDetails } from "../contacts/predecessor-details.ts";
 import type { ResidencyDoc, UnitUseChange } from "../model.ts";
 import { removedContacts } from "../repository.ts";
 import { shiftDay } from "../units/days.ts";
@@ -26,6 +27,7 @@ export async function archivePayers(
   const matchedIds = new Set(residents.flatMap(({ contactId }) => contactId ?? []));
   const archivedContacts = contacts
     .filter(({ relation }) => PAYING_RELATIONS.includes(relation ?? "tenant"))
+    .map((contact) => withoutPredecessorDetails(contact))
     .map(({ invitation: _, ...entry }) => ({
       ...entry,
       _id: newId(),

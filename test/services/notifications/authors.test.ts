@@ -4,6 +4,7 @@ import { newId } from "#backbone/basics";
 import { upgradeAuthors } from "../../../services/notifications/migrations/upgrade-authors.ts";
 import schema from "../../../services/notifications/notifications.service.ts";
 import { deliveries, notifications } from "../../../services/notifications/repository.ts";
+import { newUser } from "../../support/services/actors.ts";
 import { setUpService } from "../../support/services/service.ts";
 
 const service = await setUpService(schema);
@@ -104,3 +105,31 @@ it.each(CASES)(
     expect(await deliveries(db).countDocuments({ _id: mail._id })).toBe(isErased ? 0 : 1);
   },
 );
+
+it("a stored response that shows a deleted person's name is erased, and other responses stay", async () => {
+  const [manager, leaverId] = [newUser(), newId()];
+  const reads = [];
+  for (const [name, namedId] of [
+    ["Rita Reed", leaverId],
+    ["Otto Oak", newId()],
+  ]) {
+    const subject = { type: "ticket", id: newId() };
+    await storeOld(
+      manager.userId,
+      "ticket_reported",
+      subject,
+      { title: "A tap", name, number: 1 },
+      namedId,
+    );
+    const { _id: id } = await notifications(db).findOneAndUpdate(
+      { subject },
+      { $set: { topic: "tickets", createdAt: new Date(), readAt: new Date(0) } },
+    );
+    const meta = { idempotency: { action: "notifications.read", key: id } };
+    reads.push(() => service.as(manager)("notifications.read", { id }, { meta }));
+    expect(JSON.stringify(await reads.at(-1)())).toContain(name);
+  }
+  await deleteAccount(leaverId);
+  await expect(reads[0]()).rejects.toMatchObject({ code: "IDEMPOTENCY_ANSWER_ERASED" });
+  expect(JSON.stringify(await reads[1]())).toContain("Otto Oak");
+});

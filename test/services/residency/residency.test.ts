@@ -3,12 +3,13 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { DAY_MS } from "#backbone/basics";
+import { DAY_MS, newId } from "#backbone/basics";
 import { PNG } from "#harness/product";
 import { drawPdf } from "#shared/documents/pdf";
 import { documents } from "../../../services/residency/documents/store.ts";
 import { documentCleaning } from "../../../services/residency/migrations/clean-files.ts";
 import { reextractOutdatedTexts } from "../../../services/residency/migrations/paragraphs.ts";
+import { eraseDeletedSellers } from "../../../services/residency/migrations/predecessor-details.ts";
 import { ensureVerifiedAt } from "../../../services/residency/migrations/verified-at.ts";
 import schema from "../../../services/residency/residency.service.ts";
 import { newActor, newUser } from "../../support/services/actors.ts";
@@ -19,6 +20,7 @@ const residency = await setUpService(schema, {
   answers: {
     "iam.userExists": { exists: true, displayName: "Ann Oak", email: null },
     "iam.people": { people: [] },
+    "iam.verifiedAccounts": { accounts: [] },
     "iam.findAmong": { userIds: [] },
   },
 });
@@ -85,6 +87,122 @@ it("a migration estimates when a residency was verified, unless that time is sto
   expect(await estimate({ version: 3 }, {})).toEqual(updatedAt);
   expect(await estimate({ from: "2020-01-01" })).toEqual(createdAt);
   expect(await estimate({ from: "2020-02-01" })).toEqual(new Date("2020-01-31T23:00Z"));
+});
+
+describe("a seller's address and phone number", () => {
+  const stored = (name) => residency.db.collection(name);
+  let count = 0;
+  /** Lists a seller, and overwrites his contact with the buyer. */
+  async function sell(name = `Sam ${++count}`) {
+    const unit = { id: buildingId, name: `S${++count}` };
+    const { id: unitId } = await asAdmin("residency.createUnit", unit);
+    const details = {
+      email: `sam${count}@example.com`,
+      phone: `+4930901${8200 + count}`,
+    };
+    const seller = { name, relation: "owner", from: "2020-01-01" };
+    const { id } = await asAdmin("residency.createContact", {
+      id: unitId,
+      ...seller,
+      ...details,
+    });
+    await asAdmin("residency.updateContact", {
+      id,
+      name: "Bea",
+      from: "2021-01-01",
+      isSamePerson: false,
+    });
+    const isKept = async () => {
+      const docs = await Promise.all(
+        ["contacts", "removals", "removed_contacts", "former_stays"].map((from) =>
+          stored(from).find().toArray(),
+        ),
+      );
+      return Object.values(details).some((text) => JSON.stringify(docs).includes(text));
+    };
+    const undo = () => asAdmin("residency.updateContact", { id, ...seller });
+    return { id, unitId, name, ...details, isKept, undo };
+  }
+  const forget = ({ email }, userId = newId()) =>
+    residency.call("residency.forgetAddress", {
+      email,
+      account: { userId, displayName: "Sam" },
+    });
+  const retire = ({ unitId }) =>
+    asAdmin("residency.retireUnit", { id: unitId, affected: { contacts: 1 } });
+  /** Stores the ended residency that a seller who had joined leaves behind. */
+  async function join({ id, unitId }) {
+    const residencyDoc = await stored("residencies").findOne(
+      {},
+      { projection: { live: 0 } },
+    );
+    const userId = newId();
+    await stored("residencies").insertOne({
+      ...residencyDoc,
+      _id: newId(),
+      userId,
+      unitId,
+      contactId: id,
+      status: "ended",
+    });
+    return userId;
+  }
+
+  it("are exported and erased with his account, so that undoing the sale restores only another seller's", async () => {
+    const [sam, other] = [await sell(), await sell()];
+    const { email, phone, name } = sam;
+    const answer = residency.answers["iam.userExists"];
+    residency.answers["iam.userExists"] = { ...answer, email };
+    const exported = await residency.call("residency.exportPerson", { userId: newId() });
+    residency.answers["iam.userExists"] = answer;
+    expect(exported.contacts).toMatchObject([{ name, email, phone }]);
+    await forget(sam);
+    expect(await sam.undo()).toMatchObject({ name, email: null, phone: null });
+    expect(await other.undo()).toMatchObject({ email: other.email, phone: other.phone });
+  });
+
+  it("are erased from a retired unit, and if he had joined with another address", async () => {
+    const [retired, joined] = [await sell(), await sell()];
+    await retire(retired);
+    expect([await retired.isKept(), await joined.isKept()]).toEqual([true, true]);
+    await forget(retired);
+    await forget({ email: "private@example.com" }, await join(joined));
+    expect([await retired.isKept(), await joined.isKept()]).toEqual([false, false]);
+  });
+
+  it("are erased by a migration if a trace shows that his account is deleted", async () => {
+    const sellers = [await sell(), await sell(), await sell(), await sell()];
+    const [deleted, existing, elsewhere] = sellers;
+    const deletedId = await join(deleted);
+    await join(existing);
+    const { id } = await asAdmin("residency.createContact", {
+      id: existing.unitId,
+      name: elsewhere.name,
+    });
+    const deletedAt = new Date(Date.now() + DAY_MS);
+    await stored("contacts").updateOne(
+      { id },
+      { $set: { formerLogin: { deletedAt, since: deletedAt } } },
+    );
+    const answer = residency.answers["iam.userExists"];
+    residency.answers["iam.userExists"] = ({ userId }) => ({
+      ...answer,
+      exists: userId !== deletedId,
+    });
+    await eraseDeletedSellers(
+      residency.db,
+      console,
+      residency.broker.backbone.store("residency", { actorId: "system:residency" }),
+    );
+    await residency.clock.advance(0);
+    residency.answers["iam.userExists"] = answer;
+    expect(await Promise.all(sellers.map(({ isKept }) => isKept()))).toEqual([
+      false,
+      true,
+      false,
+      true,
+    ]);
+  });
 });
 
 it("ends the residency of a deleted user", async () => {
