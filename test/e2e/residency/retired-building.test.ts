@@ -107,7 +107,6 @@ it("ends the invitations and the roles of caretakers and tradespeople, while the
   const door = { category: "other", title: "The door", description: "It sticks." };
   for (const request of [
     office().post("/tickets", { ...door, unitId: area.id }),
-    office().post("/posts", { title: "Sold", body: "The house is sold." }),
     rest.as(olga).post(`/tickets/${gas.id}/comments`, { body: "It still smells." }),
     rest.as(admin).post(`/users/${olga.id}/roles`, { role: "staff", buildingId }),
     rest.as(admin).patch(building, { managerId: manager.id, name: "Renamed" }),
@@ -131,6 +130,9 @@ it("ends the invitations and the roles of caretakers and tradespeople, while the
   expect((await ok(200, office().get(`${building}/job-bills`))).items).toMatchObject([
     { id: jobId, status: "open" },
   ]);
+  await ok(200, market.step(manager, jobId, "disputed", "Two are dirty."));
+  await rest.ok(409, market.step(manager, jobId, "cancelled", "I am right."));
+  await ok(200, market.step(admin, jobId, "completed", "They are clean."));
 
   await ok(200, rest.as(admin).post(`${building}/restore`));
   await rest.settled();

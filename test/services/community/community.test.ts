@@ -3,7 +3,7 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "#backbone/basics";
+import { newId, UnavailableError } from "#backbone/basics";
 import { PNG } from "#harness/product";
 import schema from "../../../services/community/community.service.ts";
 import { fileCleaning } from "../../../services/community/migrations/clean-files.ts";
@@ -49,6 +49,18 @@ it("a new post is visible only to residents of its building, and post.created is
   expect(await community.published("post.created", { postId: id })).toMatchObject([
     { authorId: ann.userId, buildingId },
   ]);
+});
+
+it("a retired building takes no post, also if the request names no building, unless residency is down", async () => {
+  const asManager = community.as(newActor("manager", newId()));
+  const write = () =>
+    asManager("community.createPost", { title: "Sold", body: "At last." });
+  community.answers["residency.isRetired"] = { isRetired: true };
+  await expect(write()).rejects.toMatchObject({ code: "BUILDING_RETIRED" });
+  community.answers["residency.isRetired"] = () =>
+    Promise.reject(new UnavailableError("Down."));
+  await expect(write()).resolves.toMatchObject({ title: "Sold" });
+  community.answers["residency.isRetired"] = { isRetired: false };
 });
 
 const flagAsSpam = (subject, revision) =>
