@@ -96,8 +96,8 @@ export class Client {
       return sendWithToken().catch(async (error: unknown) => {
         if (!isPermanentRejection(error)) throw error;
         if (error.code === "IDEMPOTENCY_ANSWER_SHOWN_ONCE") return undefined;
-        if (error.status !== 401) throw error;
-        // Logs in again, because the token has expired or a change of the user's roles has ended the session.
+        if (error.status !== 401 && error.code !== "CONFIRMATION_NEEDED") throw error;
+        // Logs in again, because the token has expired, a change of roles has ended the session, or the login is too old.
         authorization = await openSession();
         return sendWithToken();
       });

@@ -10,10 +10,9 @@ import { ActionButton } from "../ui/button.tsx";
 import { Field } from "../ui/fields.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { Card } from "../ui/page.tsx";
-import { InputError } from "../ui/problem.tsx";
 import { describeDevice } from "./device.ts";
 import { EmailField, EntrancePage } from "./parts.tsx";
-import { canUsePasskeys } from "./passkeys.ts";
+import { canUsePasskeys, signWithPasskey } from "./passkeys.ts";
 import { loadPendingCode } from "./pending-code.ts";
 import { demoRoles, explain, t } from "./words.ts";
 
@@ -106,18 +105,10 @@ export default function Login({ reason, onDone }: Props): VNode {
   );
 }
 
-async function logInWithPasskey(): Promise<Tokens> {
-  const [{ startAuthentication }, { options }] = await Promise.all([
-    import("@simplewebauthn/browser"),
-    api.post("/auth/passkey/options"),
-  ]);
-  const credential = await startAuthentication({ optionsJSON: options as never }).catch(
-    () => Promise.reject(new InputError(t.noPasskey)),
-  );
-  return api.post("/auth/passkey/login", {
-    body: { credential: credential as never, device: describeDevice() },
+const logInWithPasskey = async (): Promise<Tokens> =>
+  api.post("/auth/passkey/login", {
+    body: { credential: await signWithPasskey(), device: describeDevice() },
   });
-}
 
 function DemoLogins({ onLogin }: { onLogin: (tokens: Tokens) => void }): VNode | null {
   const logins = useDemoLogins().filter((login) => !isOperator(login));

@@ -7,19 +7,16 @@ import { loadTexts, setLocale } from "../language/texts.ts";
 import { Initials, useAvatar } from "../photos/avatar.tsx";
 import { type PictureChange, PictureField } from "../photos/picture-field.tsx";
 import { shrinkPhoto } from "../photos/shrink.ts";
-import { clearBrowser } from "../shell/log-out.ts";
 import { usePerson } from "../shell/person.ts";
-import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
-import { DialogButton } from "../ui/dialog.tsx";
 import { Field, Select } from "../ui/fields.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { Card } from "../ui/page.tsx";
-import { InputError } from "../ui/problem.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
+import { DeleteAccount } from "./delete-account.tsx";
 import { SettingsPage } from "./frame.tsx";
-import { explain, t } from "./words.ts";
+import { t } from "./words.ts";
 
 export default function Profile(): VNode {
   const { me } = usePerson();
@@ -41,13 +38,6 @@ export default function Profile(): VNode {
         ...(newLocale.current && { locale: newLocale.current }),
       },
     });
-  }
-
-  async function deleteAccount({ text }: FormValues): Promise<void> {
-    if (text("email").toLowerCase() !== me.email) throw new InputError(t.otherAddress);
-    await api.delete("/users/me");
-    clearBrowser();
-    showToast(t.deleted);
   }
 
   return (
@@ -109,16 +99,7 @@ export default function Profile(): VNode {
           >
             {t.exportData}
           </ActionButton>
-          <DialogButton
-            title={t.deleteAccount}
-            kind="danger"
-            onSubmit={deleteAccount}
-            explain={explain}
-          >
-            <p>{t.deleteWarning({ hasFees: installed.billing })}</p>
-            <p>{t.deleteKeeps({ hasFees: installed.billing })}</p>
-            <Field name="email" label={t.typeAddress} type="email" autocomplete="off" />
-          </DialogButton>
+          <DeleteAccount />
         </div>
       </Card>
     </SettingsPage>

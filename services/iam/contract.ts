@@ -20,7 +20,7 @@ import { internalActions } from "./contract-internal.ts";
 import { settings } from "./contract-settings.ts";
 import { DeputySchema, deputyActions } from "./deputies/contract.ts";
 import { invitationActions } from "./invitations/contract.ts";
-import { PasskeySchema, passkeyActions } from "./passkeys/contract.ts";
+import { LoginCredential, PasskeySchema, passkeyActions } from "./passkeys/contract.ts";
 import { staffActions } from "./roles/contract.ts";
 import {
   ActorSchema,
@@ -177,6 +177,17 @@ export const iam = defineContract({
       result: TokensSchema,
       rest: { method: "POST", path: "/auth/refresh", session: "renews", problems: [401] },
     }),
+    confirmSession: action({
+      summary:
+        "Confirm the session for five minutes, with the password and the second factor's code, or with a passkey",
+      access: "user",
+      params: {
+        currentPassword: Type.Optional(OldPassword),
+        code: loginParams.code,
+        credential: Type.Optional(LoginCredential),
+      },
+      rest: { method: "POST", path: "/auth/confirm", status: 204, perMinute: 10 },
+    }),
     logout: action({
       summary:
         "End the current session, and the push subscriptions that it has registered",
@@ -233,7 +244,7 @@ export const iam = defineContract({
     ...internalActions,
     deleteMe: action({
       summary:
-        "Delete the caller's account permanently. Texts remain under `former resident`. Owners and tenants stay on the building's list by name, and still owe their fees",
+        "Delete the caller's account permanently. Texts remain under `former resident`. Owners and tenants stay on the building's list by name, and still owe their fees. It needs a confirmed session",
       access: "user",
       params: {},
       rest: { method: "DELETE", path: "/users/me", status: 204 },
@@ -283,7 +294,8 @@ export const iam = defineContract({
       rest: { method: "GET", path: "/users/{id}" },
     }),
     deleteUser: action({
-      summary: "Delete the account of somebody who can't log in or has died, permanently",
+      summary:
+        "Delete the account of somebody who can't log in or has died, permanently. It needs a confirmed session",
       access: "admin",
       params: byId,
       rest: { method: "DELETE", path: "/users/{id}", status: 204 },

@@ -51,6 +51,11 @@ export const WrongPasswordError = invalid(
   "The current password is wrong.",
   at("/currentPassword", "is wrong"),
 );
+export const ProofMissingError = invalid(
+  "PROOF_MISSING",
+  "Send the current password, or the signature of a passkey.",
+  at("/currentPassword", "is required without `credential`"),
+);
 export const TooManyTriesError = rateLimited(
   "TOO_MANY_TRIES",
   (retryAfter: number) =>

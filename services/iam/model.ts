@@ -124,6 +124,8 @@ export interface SessionDoc {
   expiresAt: Date;
   endedAt: Date | null;
   createdAt: Date;
+  /** When the user last gave their password or passkey again. The field is absent if they only did so at the login. */
+  confirmedAt?: Date;
   /** The name that the client gave its device at login. */
   device?: string;
   /** The IP address from which the user logged in. */
@@ -228,6 +230,13 @@ export const applySecondFactorRule = (user: UserDoc, session?: SessionDoc): User
         ...user,
         roles: user.roles.filter(({ role }) => !PRIVILEGED_ROLES.includes(role)),
       };
+
+const CONFIRMATION_TTL_MS = 5 * 60_000;
+
+export const isSessionConfirmed = (
+  { createdAt, confirmedAt = createdAt }: SessionDoc,
+  now: Date,
+): boolean => +now - +confirmedAt < CONFIRMATION_TTL_MS;
 
 export const toActor = (user: UserDoc, sessionId: string): Actor => ({
   userId: user._id,

@@ -59,6 +59,7 @@ export const ActorSchema = Type.Object({
   memberships: Type.Array(MembershipSchema),
   locale: Type.Optional(Type.String()),
   keyId: Type.Optional(Id),
+  isConfirmed: Type.Optional(Type.Boolean()),
 });
 
 export const UserSchema = Type.Object({

@@ -75,7 +75,7 @@ export const integrations = defineContract({
   actions: {
     createKey: action({
       summary:
-        "Create an API key with some scopes, for some of the buildings that the caller manages",
+        "Create an API key with some scopes, for some of the buildings that the caller manages. It needs a confirmed session",
       access: "manager",
       params: createKeyParams,
       result: NewApiKeySchema,
@@ -103,7 +103,7 @@ export const integrations = defineContract({
     }),
     createEndpoint: action({
       summary:
-        "Register a URL that receives signed events of some of the caller's buildings",
+        "Register a URL that receives signed events of some of the caller's buildings. It needs a confirmed session",
       access: "manager",
       params: createEndpointParams,
       result: NewEndpointSchema,
@@ -128,7 +128,8 @@ export const integrations = defineContract({
       rest: { method: "GET", path: "/webhook-endpoints/{id}" },
     }),
     updateEndpoint: action({
-      summary: "Change, disable or enable a webhook endpoint",
+      summary:
+        "Change, disable or enable a webhook endpoint. Another URL needs a confirmed session",
       access: "manager",
       params: updateEndpointParams,
       result: EndpointSchema,
@@ -136,7 +137,7 @@ export const integrations = defineContract({
     }),
     rotateSecret: action({
       summary:
-        "Create a new signing secret. For a day, messages are also signed with the old one",
+        "Create a new signing secret. For a day, messages are also signed with the old one. It needs a confirmed session",
       access: "manager",
       params: byId,
       result: NewEndpointSchema,

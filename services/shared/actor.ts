@@ -31,6 +31,8 @@ export interface Actor {
    * the key's changes, and gives the request none of that user's rights.
    */
   keyId?: string;
+  /** Whether the user has given their password or passkey in the last five minutes. It is set only for a session. */
+  isConfirmed?: boolean;
 }
 
 export const isStaffOf = (actor: Actor, buildingId: string): boolean =>

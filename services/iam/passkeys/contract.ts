@@ -33,7 +33,7 @@ const RegistrationCredential = Type.Object({
     ),
   }),
 });
-const LoginCredential = Type.Object({
+export const LoginCredential = Type.Object({
   ...credentialFields,
   response: Type.Object({
     clientDataJSON: encodedBytes(4_000),
@@ -84,7 +84,7 @@ export const passkeyActions = {
   }),
   passkeyLoginOptions: action({
     summary:
-      "Start a login with a passkey. The response is the same for everybody; the device knows the account",
+      "Start a login or a confirmation with a passkey. The response is the same for everybody; the device knows the account",
     access: "public",
     params: {},
     result: buildOptionsSchema("get"),

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError, newId } from "#backbone/basics";
+import { checkSessionConfirmed } from "#shared/access/confirmed-session";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { save } from "#shared/mongo/save";
@@ -38,6 +39,7 @@ export const createEndpoint = implement(
     checkUrl(params.url, deps.isPrivateAllowed);
     if (!managesAll(actor, params.buildingIds))
       throw new NotFoundError("One of the buildings");
+    checkSessionConfirmed(actor);
     const doc: EndpointDoc = {
       _id: newId(),
       version: 1,
@@ -85,6 +87,7 @@ export const updateEndpoint = implement(
       const disabledBecause =
         status === "active" ? null : (before.disabledBecause ?? "by_hand");
       const hasNewUrl = (changes.url ?? before.url) !== before.url;
+      if (hasNewUrl) checkSessionConfirmed(actor);
       const after = await save(tx, endpoints, before, {
         ...changes,
         ...(hasNewUrl && toOwnerFields(actor)),
@@ -104,6 +107,7 @@ export const rotateSecret = implement(
   "integrations.rotateSecret",
   async ({ params: { id }, actor, store, ifMatch }) => {
     await findEndpoint(store.db, id, actor);
+    checkSessionConfirmed(actor);
     return store.inTransaction(async (tx) => {
       const before = await endpoints(tx).findOne({ _id: id });
       if (!before) throw new NotFoundError("The webhook endpoint");

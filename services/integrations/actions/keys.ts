@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { DAY_MS, later, NotFoundError, newId } from "#backbone/basics";
+import { checkSessionConfirmed } from "#shared/access/confirmed-session";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type ApiKeyDoc, formatApiKey, hashKey, managesAll, viewKey } from "../model.ts";
@@ -11,6 +12,7 @@ export const createKey = implement(
     const { expiresInDays = 365, ...keyFields } = params;
     if (!managesAll(actor, keyFields.buildingIds))
       throw new NotFoundError("One of the buildings");
+    checkSessionConfirmed(actor);
     const secret = randomBytes(32).toString("base64url");
     const doc: ApiKeyDoc = {
       _id: newId(),

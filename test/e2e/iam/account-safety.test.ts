@@ -349,3 +349,98 @@ describe("changing the e-mail address", () => {
     expect((await rest.as(admin).get(`/users/${ida.id}`)).status).toBe(404);
   });
 });
+
+describe("a confirmed session", () => {
+  const NEEDED = "CONFIRMATION_NEEDED";
+  // A client that knows only the token can't confirm the session by itself.
+  const browserOf = ({ token }: Person) => rest.as({ token });
+  async function refreshAdmin() {
+    const { body } = await rest.ok(
+      200,
+      rest.post("/auth/refresh", { refreshToken: admin.refreshToken }),
+    );
+    Object.assign(admin, { token: body.accessToken, refreshToken: body.refreshToken });
+  }
+
+  it("is needed five minutes after the login for keys, a webhook's address and secret, and another's deletion", async () => {
+    await refreshAdmin();
+    const jo = await rest.newPerson(admin, "Jo");
+    const leaver = await rest.newPerson(admin, "Lee");
+    await rest.ok(200, rest.as(admin).post(`/users/${jo.id}/roles`, { role: "admin" }));
+    await rest.renew(jo);
+    const { recoveryCodes } = await enrol(jo);
+    const as = browserOf(jo);
+    const house = { name: "Fir", address: "1 Fir Street", timeZone: "Europe/Berlin" };
+    const buildingIds = [(await rest.ok(201, as.post("/buildings", house))).body.id];
+    const url = "https://hooks.example.com/a";
+    const createKey = () =>
+      as.post("/api-keys", { name: "Key", buildingIds, scopes: ["tickets:read"] });
+    const createHook = () =>
+      as.post("/webhook-endpoints", { url, buildingIds, eventTypes: ["ticket.created"] });
+    const key = (await rest.ok(201, createKey())).body;
+    const hook = `/webhook-endpoints/${(await rest.ok(201, createHook())).body.id}`;
+    const tryAll = async () =>
+      [
+        await createKey(),
+        await createHook(),
+        await as.patch(hook, { url: `${url}b` }),
+        await as.post(`${hook}/secret`),
+        await as.delete(`/users/${leaver.id}`),
+      ].map(({ status, body }) => (status < 300 ? "done" : body.code));
+
+    await clock.advance(5 * MINUTE_MS);
+    const { refreshToken } = jo;
+    const { body } = await rest.ok(200, rest.post("/auth/refresh", { refreshToken }));
+    expect(
+      (await rest.as({ token: body.accessToken }).delete("/users/me")).body.code,
+    ).toBe(NEEDED);
+    await rest.ok(200, as.patch(hook, { url, status: "disabled" }));
+    await rest.ok(204, as.delete(`/api-keys/${key.id}`));
+    const currentPassword = jo.password;
+    for (const [proof, code] of [
+      [{}, "PROOF_MISSING"],
+      [{ currentPassword: "not her password" }, "WRONG_PASSWORD"],
+      [{ currentPassword }, "SECOND_FACTOR_NEEDED"],
+    ])
+      expect((await as.post("/auth/confirm", proof)).body.code).toBe(code);
+    expect(await tryAll()).toEqual(Array(5).fill(NEEDED));
+
+    await rest.ok(
+      204,
+      as.post("/auth/confirm", { currentPassword, code: recoveryCodes[0] }),
+    );
+    expect(await tryAll()).toEqual(Array(5).fill("done"));
+    await clock.advance(5 * MINUTE_MS);
+    expect((await createKey()).body.code).toBe(NEEDED);
+  });
+
+  it("results from the owner's own passkey, and holds only for the session that has sent it", async () => {
+    await refreshAdmin();
+    const [kim, max] = [
+      await rest.newPerson(admin, "Kim"),
+      await rest.newPerson(admin, "Max"),
+    ];
+    const otherSession = await rest.login(kim.email, kim.password);
+    const addPasskey = async (person: Person) => {
+      const phone = new Authenticator("app.example.com", "https://app.example.com");
+      const as = rest.as(person);
+      const { body } = await as.post("/users/me/passkeys/options", {
+        currentPassword: person.password,
+      });
+      const credential = phone.create(body.options);
+      await rest.ok(201, as.post("/users/me/passkeys", { name: "Phone", credential }));
+      return phone;
+    };
+    const [own, foreign] = [await addPasskey(kim), await addPasskey(max)];
+    await clock.advance(5 * MINUTE_MS);
+    const confirmWith = async (phone: Authenticator) => {
+      const { options } = (await rest.post("/auth/passkey/options")).body;
+      return browserOf(kim).post("/auth/confirm", { credential: phone.get(options) });
+    };
+    expect((await confirmWith(foreign)).body.code).toBe("PASSKEY_INVALID");
+    expect((await browserOf(kim).delete("/users/me")).body.code).toBe(NEEDED);
+    await rest.ok(204, confirmWith(own));
+    expect((await browserOf(otherSession).delete("/users/me")).body.code).toBe(NEEDED);
+    await rest.ok(204, browserOf(kim).delete("/users/me"));
+  });
+});

@@ -24,7 +24,7 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 import { allRows } from "../../support/rows/all.ts";
 import { type Asked, findOutcome, PUBLIC, type Row } from "../../support/rows/row.ts";
 
-const RENEW_AFTER_MS = 5 * 60_000;
+const RENEW_AFTER_MS = 3 * 60_000;
 const routes = buildRoutes(contracts);
 /** The services whose routes are tested. `npm test -- --changed` sets this list. Without it, all routes are tested. */
 const selectedServices = process.env.TEST_SERVICES?.split(",");
@@ -137,8 +137,7 @@ describe("authorization matrix", () => {
     const row = rows[route.action] as Row;
     if (!row) return;
     const sharedRequest = () => getSharedRequest(route);
-    // Renews the tokens regularly, because they expire after 15 minutes and this file can take longer on a busy
-    // machine.
+    // Logs in again regularly, because a session counts as confirmed for only five minutes, and this file can take longer.
     beforeAll(async () => {
       if (Date.now() - signedIn.at < RENEW_AFTER_MS) return;
       await house.renew();

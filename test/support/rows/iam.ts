@@ -38,6 +38,7 @@ export const iamRows: Record<string, Row> = {
   "iam.acceptInvitation": { gets: PUBLIC, asks: () => ({ token: "x".repeat(30) }) },
   "iam.logout": { gets: SELF, ends: true },
   "iam.logoutAll": { gets: SELF, ends: true },
+  "iam.confirmSession": { gets: SELF, ends: true },
   "iam.changePassword": { gets: SELF, ends: true },
   "iam.deleteMe": { gets: SELF, ends: true },
   "iam.listSessions": { gets: SELF },

@@ -1,4 +1,5 @@
 import { NotFoundError } from "#backbone/basics";
+import { checkSessionConfirmed } from "#shared/access/confirmed-session";
 import { implement } from "#shared/domain/implement";
 import { compileCheckChanged } from "#shared/domain/or-stored";
 import { checkPhone } from "#shared/formats/phone";
@@ -39,6 +40,7 @@ export const updateMe = implement(
 export const deleteMe = implement(
   "iam.deleteMe",
   async ({ deps: { invalidateActorCache }, actor, store, registry }) => {
+    checkSessionConfirmed(actor);
     const { userId } = actor;
     await store.inTransaction(async (tx) => {
       if (!(await deleteAccount(tx, registry, userId))) throw new SessionEndedError();
@@ -50,7 +52,8 @@ export const deleteMe = implement(
 
 export const deleteUser = implement(
   "iam.deleteUser",
-  async ({ deps: { invalidateActorCache }, params: { id }, store, registry }) => {
+  async ({ deps: { invalidateActorCache }, params: { id }, actor, store, registry }) => {
+    checkSessionConfirmed(actor);
     await store.inTransaction(async (tx) => {
       if (!(await deleteAccount(tx, registry, id))) throw new NotFoundError("The user");
     });

@@ -2,7 +2,7 @@ import type { Actor } from "#shared/actor";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { createIdLoader } from "#shared/mongo/by-id";
 import { SessionEndedError } from "../../errors.ts";
-import { applySecondFactorRule, toActor } from "../../model.ts";
+import { applySecondFactorRule, isSessionConfirmed, toActor } from "../../model.ts";
 import { sessions, users } from "../../repository.ts";
 
 /**
@@ -35,8 +35,9 @@ async function loadActor(context: ActionContext<"iam.authenticate">): Promise<Ac
     session.userId !== userId;
   if (hasEnded || !user || user.sessionVersion !== sessionVersion)
     throw new SessionEndedError();
-  return toActor(
+  const actor = toActor(
     managersNeedSecondFactor ? applySecondFactorRule(user, session) : user,
     sessionId,
   );
+  return { ...actor, isConfirmed: isSessionConfirmed(session, now) };
 }

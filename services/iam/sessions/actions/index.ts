@@ -1,4 +1,5 @@
 export * from "./authenticate.ts";
+export * from "./confirm-session.ts";
 export * from "./keys.ts";
 export * from "./login.ts";
 export * from "./logout.ts";
