@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api, type User } from "../api/api.ts";
-import { useApi } from "../api/hooks.ts";
+import { useAllPages, useApi } from "../api/hooks.ts";
 import { formatDay } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { flatHref } from "../people/parts.tsx";
@@ -62,8 +62,14 @@ export default function UserView({ id }: { id: string }): VNode {
 
 function Roles({ user }: { user: User }): VNode {
   const { buildings } = usePerson();
-  const findName = (id: string): string =>
-    buildings.find((building) => building.id === id)?.name ?? people.building;
+  const removedBuildings = useAllPages("/buildings", { query: { retired: true } }).data;
+  function findName(id: string): string {
+    const { name = people.building, retiredAt } =
+      [...buildings, ...(removedBuildings ?? [])].find(
+        (building) => building.id === id,
+      ) ?? {};
+    return retiredAt ? t.removedName({ name }) : name;
+  }
   const grants = user.roles.filter(({ role }) => role !== "resident");
   if (grants.length + user.memberships.length === 0)
     return <EmptyState>{t.noRoles}</EmptyState>;

@@ -26,11 +26,31 @@ export const formatDay = (isoDate: string, timeZone?: string): string =>
 export const formatDayParts = (date: string, parts: Intl.DateTimeFormatOptions): string =>
   formatDate(date, parts, "UTC");
 
+/**
+ * Appends the name of the browser's time zone, such as "GMT+2", to a time that was formatted without `timeZone`. For
+ * example, the building's time zone is unknown to somebody who has moved out.
+ */
+export function labelZone(
+  text: string,
+  isoDate: string,
+  timeZone: string | undefined,
+): string {
+  if (timeZone) return text;
+  const parts = new Intl.DateTimeFormat(dateLocale(), {
+    timeZoneName: "short",
+  }).formatToParts(new Date(isoDate));
+  return `${text} ${parts.find(({ type }) => type === "timeZoneName")?.value}`;
+}
+
 export const formatTime = (isoDate: string, timeZone?: string): string =>
-  formatDate(isoDate, { timeStyle: "short" }, timeZone);
+  labelZone(formatDate(isoDate, { timeStyle: "short" }, timeZone), isoDate, timeZone);
 
 export const formatDateTime = (isoDate: string, timeZone?: string): string =>
-  formatDate(isoDate, { dateStyle: "medium", timeStyle: "short" }, timeZone);
+  labelZone(
+    formatDate(isoDate, { dateStyle: "medium", timeStyle: "short" }, timeZone),
+    isoDate,
+    timeZone,
+  );
 
 /**
  * Appends the billing period to an invoice's text: "Service charge · March 2027". Without it, all invoices of a

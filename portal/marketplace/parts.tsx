@@ -1,7 +1,7 @@
 import { Star } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import type { Provider, Quote, Review } from "../api/api.ts";
-import { formatDay } from "../language/format.ts";
+import { formatDay, labelZone } from "../language/format.ts";
 import { dateLocale, locale } from "../language/language.ts";
 import { usePerson } from "../shell/person.ts";
 import { Tabs } from "../ui/page.tsx";
@@ -31,14 +31,18 @@ export const formatTimeRange = (
   { from, to }: TimeRange,
   timeZone: string | undefined,
 ): string =>
-  new Intl.DateTimeFormat(dateLocale(), {
-    weekday: "short",
-    day: "numeric",
-    month: "short",
-    hour: "numeric",
-    minute: "2-digit",
-    ...(timeZone && { timeZone }),
-  }).formatRange(new Date(from), new Date(to));
+  labelZone(
+    new Intl.DateTimeFormat(dateLocale(), {
+      weekday: "short",
+      day: "numeric",
+      month: "short",
+      hour: "numeric",
+      minute: "2-digit",
+      ...(timeZone && { timeZone }),
+    }).formatRange(new Date(from), new Date(to)),
+    from,
+    timeZone,
+  );
 
 export const joinWithDots = (...parts: unknown[]): string =>
   parts.filter(Boolean).join(" · ");

@@ -59,6 +59,7 @@ function DirectMessages({ chat }: { chat: Chat }): VNode {
         authorId={senderId}
         authorName={senderName}
         at={at}
+        zone={Intl.DateTimeFormat().resolvedOptions().timeZone}
         menu={status === "visible" && <Action kind="messages" id={id} />}
       >
         <ContentBody content={message} sender={senderName} files={getFiles(message)} />

@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Booking, Resource } from "../api/api.ts";
-import { formatDayParts, formatMoney } from "../language/format.ts";
+import { formatDayParts, formatMoney, labelZone } from "../language/format.ts";
 import { dateLocale } from "../language/language.ts";
 import { toWallClock } from "../marketplace/wall-clock.ts";
 import { useIsPaid } from "../payments/use-is-paid.ts";
@@ -110,14 +110,18 @@ export const formatTimeRange = (
   { from, to }: { from: string; to: string },
   timeZone: string | undefined,
 ): string =>
-  new Intl.DateTimeFormat(dateLocale(), {
-    weekday: "short",
-    day: "numeric",
-    month: "short",
-    hour: "numeric",
-    minute: "2-digit",
-    ...(timeZone && { timeZone }),
-  }).formatRange(new Date(from), new Date(to));
+  labelZone(
+    new Intl.DateTimeFormat(dateLocale(), {
+      weekday: "short",
+      day: "numeric",
+      month: "short",
+      hour: "numeric",
+      minute: "2-digit",
+      ...(timeZone && { timeZone }),
+    }).formatRange(new Date(from), new Date(to)),
+    from,
+    timeZone,
+  );
 
 export const useTimeZone = (buildingId: string | undefined): string | undefined =>
   usePerson().buildings.find(({ id }) => id === buildingId)?.timeZone;

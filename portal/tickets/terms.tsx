@@ -2,6 +2,7 @@
 import { MessageCircle } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
+import { labelZone } from "../language/format.ts";
 import { dateLocale } from "../language/language.ts";
 import { texts } from "../language/texts.ts";
 import { Badge, type Tone } from "../ui/page.tsx";
@@ -46,14 +47,18 @@ export const byVisitTime = (
 
 /** Formats the time of a visit, such as "Tue, 2 Mar, 09:00". */
 export const formatVisit = (isoDate: string, timeZone: string | undefined): string =>
-  new Date(isoDate).toLocaleString(dateLocale(), {
-    weekday: "short",
-    day: "numeric",
-    month: "short",
-    hour: "numeric",
-    minute: "2-digit",
+  labelZone(
+    new Date(isoDate).toLocaleString(dateLocale(), {
+      weekday: "short",
+      day: "numeric",
+      month: "short",
+      hour: "numeric",
+      minute: "2-digit",
+      timeZone,
+    }),
+    isoDate,
     timeZone,
-  });
+  );
 
 export const ReplyMark = ({ text = terms.replied }: { text?: string }): VNode => (
   <Badge tone="info">
