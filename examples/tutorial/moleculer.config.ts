@@ -12,7 +12,7 @@ const config: BrokerOptions = {
       contracts: [orders],
     }),
   ],
-  replCommands: replCommands(),
+  replOptions: { customCommands: replCommands() },
 };
 
 export default config;

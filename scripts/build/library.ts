@@ -30,7 +30,7 @@ export async function buildLibrary(root: string, outDir: string): Promise<void> 
         join(sourceDir, toEntryFile(path)),
       ]),
     ),
-    external: Object.keys(peerDependencies),
+    external: [...Object.keys(peerDependencies), "amqplib"],
     platform: "node",
     cwd: root,
   });

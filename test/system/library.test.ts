@@ -97,7 +97,7 @@ const { apps, tarball, mongoUrl, client } = await setUp(async (defer) => {
     writeFileSync(join(app.folder, "package.json"), "{}");
     const install = async (...names) =>
       JSON.parse(await run(app, "npm", "install", "--json", ...names)).added;
-    await install(...peers, "moleculer-db", "moleculer-db-adapter-mongo");
+    await install(...peers, "moleculer-db", "moleculer-db-adapter-mongo", "@types/node");
     apps.push({ ...app, added: await install(tarball) });
   }
   // The tests start their own MongoDB, because the example programs use the default database names.
@@ -170,14 +170,15 @@ describe("the library's package", () => {
   });
 
   it.each(["README.md", "mixins/README.md"])(
-    "the install commands in %s result in a single amqplib, of version 2",
+    "the install command in %s gives the library amqplib 2",
     async (page) => {
       const folder = mkdtempSync(join(newest.folder, "../install-"));
-      const [commands] = /npm init -y\n.*\n.*npm install .*/.exec(
+      const [commands] = /npm install \S+\.tgz.*/.exec(
         readFileSync(join(ROOT, page), "utf8"),
       );
       await run({ folder }, "sh", "-ec", commands.replace(/\S+\.tgz/, tarball));
-      const found = JSON.parse(await run({ folder }, "npm", "query", "#amqplib"));
+      const query = '[name="@residents/backbone"] > #amqplib';
+      const found = JSON.parse(await run({ folder }, "npm", "query", query));
       expect(found.map(({ version }) => version)).toEqual([
         expect.stringMatching(/^2\./),
       ]);

@@ -1,7 +1,6 @@
 /**
  * A connection to RabbitMQ that reconnects automatically. After every connect, `setup` runs before any channel is
- * handed out. It declares the queues and exchanges again, in case RabbitMQ has lost them. amqplib's own recovery is not
- * used, because Moleculer requires amqplib 0.10, which lacks it.
+ * handed out. It declares the queues and exchanges again, in case RabbitMQ has lost them.
  */
 import { type Channel, type ChannelModel, type ConfirmChannel, connect } from "amqplib";
 import { messageOfError } from "../util/errors/failure.ts";
