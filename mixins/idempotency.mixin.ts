@@ -29,6 +29,7 @@ import {
   KeyInUseError,
   KeyReusedError,
 } from "./idempotency/errors.ts";
+import { restoreHttpMeta, watchHttpMeta } from "./idempotency/http-meta.ts";
 import { StreamDigest } from "./idempotency/stream-digest.ts";
 import type { KeyedMeta } from "./outbox/join-or-begin.ts";
 import type { Store } from "./outbox/store.ts";
@@ -170,9 +171,9 @@ async function runWithKey(
   const usedByOldRelease =
     actorId !== SYSTEM_ACTOR && wasUsedByOldRelease(store.db, request);
   const digest = StreamDigest.watch(ctx);
-  const { answer, isRepeated } = await runOnce(
+  const { answer, httpMeta, isRepeated } = await runOnce(
     store,
-    { ...command, state: "running" },
+    { ...command, state: "running", readHttpMeta: watchHttpMeta(ctx) },
     (value) => value,
     async (keyedStore) => {
       if (await usedByOldRelease) throw new KeyReusedError();
@@ -187,6 +188,7 @@ async function runWithKey(
   );
   if (isRepeated) await digest?.compare(store.db, command._id);
   else await digest?.store(store.db, command._id);
+  if (httpMeta) restoreHttpMeta(ctx, httpMeta);
   (ctx.meta as IdempotencyMeta).idempotencyReplayed = isRepeated;
   return answer;
 }

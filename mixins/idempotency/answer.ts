@@ -17,6 +17,8 @@ export interface ResponseDoc {
   streamDigest?: string;
   /** The response as JSON, or `ERASED_RESPONSE` if the response was erased, is encrypted, or was never stored. */
   answer: string;
+  /** The JSON of the HTTP status and headers that the action has set in `ctx.meta`, if any. */
+  httpMeta?: string;
   /** The id of the caller. It is absent in erased responses, and in responses that earlier releases have stored. */
   actorId?: string;
   /** The encrypted JSON of a response that contains a secret. If this is set, `answer` is `ERASED_RESPONSE`. */
@@ -31,6 +33,9 @@ export interface ResponseDoc {
   /** When the response was stored. A TTL index on this field deletes old responses. */
   at: Date;
 }
+
+export type ResponseJson = Pick<ResponseDoc, "answer" | "httpMeta">;
+
 /**
  * Stored in place of a response that contains a secret or mentions a deleted person. It is not valid JSON, so no real
  * response can equal it.

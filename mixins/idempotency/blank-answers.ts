@@ -60,12 +60,16 @@ export async function eraseResponses(db: Db): Promise<void> {
   const erasedPeople = libraryCollection<ErasedDoc>(db, ERASED);
   for (const person of await erasedPeople.find(PENDING_ERASURE).toArray()) {
     const { _id } = person;
-    const mentionFilters = listSearchPatterns(person).map(($regex) => ({
-      answer: { $regex },
-    }));
+    const mentionFilters = listSearchPatterns(person).flatMap(($regex) => [
+      { answer: { $regex } },
+      { httpMeta: { $regex } },
+    ]);
     await libraryCollection<ResponseDoc>(db, IDEMPOTENCY).updateMany(
       { $or: [{ actorId: _id }, ...mentionFilters] },
-      { $set: { answer: ERASED_RESPONSE }, $unset: { actorId: 1, sealed: 1 } },
+      {
+        $set: { answer: ERASED_RESPONSE },
+        $unset: { actorId: 1, sealed: 1, httpMeta: 1 },
+      },
     );
     // The flag `answersWait` (responses still to be erased) is removed only if the person's list of search strings
     // (`naming`) is unchanged. If a string was added meanwhile, the flag stays, and the next call searches for that

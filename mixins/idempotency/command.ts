@@ -15,12 +15,14 @@ import { canonicalJson } from "../base/util/values/canonical.ts";
 import { noteChange } from "../outbox/call-deadline.ts";
 import type { KeyedMeta } from "../outbox/join-or-begin.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
+import { noteKeyedCall } from "../outbox/repeated-calls.ts";
 import type { Store } from "../outbox/store.ts";
 import type { Tx } from "../outbox/tx.ts";
 import {
   ERASED_RESPONSE,
   IDEMPOTENCY,
   type ResponseDoc,
+  type ResponseJson,
   readResponse,
   responseCollection,
   serializeResponse,
@@ -41,7 +43,13 @@ import { ActionProgress, waitForFinalResponse } from "./progress.ts";
  * encrypted.
  */
 export type CommandKey = Pick<ResponseDoc, "_id" | "hash" | "state"> &
-  Pick<Command, "actorId" | "shownOnce"> & { seal?: Uint8Array };
+  Pick<Command, "actorId" | "shownOnce"> & {
+    seal?: Uint8Array;
+    /** Returns the JSON of the HTTP status and headers that the command has set so far. */
+    readHttpMeta?: () => string | undefined;
+  };
+
+type StoredResponse = Pick<ResponseDoc, "httpMeta"> & { answer: unknown };
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
 
@@ -91,7 +99,7 @@ const omitPasswords = (params: unknown): object =>
 async function findResponse(
   db: Db,
   { _id, hash, shownOnce, seal: encryptionKey }: CommandKey,
-): Promise<{ answer: unknown } | undefined> {
+): Promise<StoredResponse | undefined> {
   const storedDoc = await readResponse(db, _id);
   if (!storedDoc) return undefined;
   if (storedDoc.hash !== hash) throw new KeyReusedError();
@@ -101,9 +109,13 @@ async function findResponse(
   if (doc.sealed && encryptionKey)
     return { answer: JSON.parse(decryptAnswer(doc.sealed, encryptionKey)) };
   if (doc.answer === ERASED_RESPONSE && shownOnce) throw new AnswerShownOnceError();
-  if (doc.answer === ERASED_RESPONSE || (await mentionsErasedPerson(db, doc.answer)))
+  const { answer, httpMeta = "" } = doc;
+  if (
+    answer === ERASED_RESPONSE ||
+    (await mentionsErasedPerson(db, `${answer} ${httpMeta}`))
+  )
     throw new AnswerErasedError();
-  return { answer: JSON.parse(doc.answer) };
+  return { answer: JSON.parse(answer), ...(httpMeta && { httpMeta }) };
 }
 
 /**
@@ -125,8 +137,9 @@ export async function runOnce<O extends string>(
   toResponse: (value: unknown) => unknown,
   run: (store: Store<O>) => Promise<unknown>,
   ctx?: Context,
-): Promise<{ answer: unknown; isRepeated: boolean }> {
+): Promise<StoredResponse & { isRepeated: boolean }> {
   const { db } = store;
+  if (ctx) noteKeyedCall(ctx);
   const activeKeys = runningKeys.get(db) ?? new Set<string>();
   runningKeys.set(db, activeKeys);
   const storedResponse =
@@ -172,12 +185,12 @@ async function runAndStoreResponse<O extends string>(
         `${ctx?.action?.name ?? "An action"} was called with an idempotency key, so all its writes must be in one transaction.`,
       );
     hasBegun = true;
-    let storedJson = "";
+    let stored: ResponseJson = { answer: "" };
     const result = store
       .inTransaction(async (tx) => {
         const storedAt = new Date(tx.now);
         const value = await work(tx);
-        storedJson = storeResponse(
+        stored = storeResponse(
           tx,
           storedAt,
           command,
@@ -192,9 +205,7 @@ async function runAndStoreResponse<O extends string>(
       });
     commitOutcome = result.then(
       () =>
-        command.state
-          ? { progress: new ActionProgress(db, command._id, storedJson) }
-          : {},
+        command.state ? { progress: new ActionProgress(db, command._id, stored) } : {},
       () => (commitOutcome = undefined),
     );
     return result;
@@ -206,7 +217,9 @@ async function runAndStoreResponse<O extends string>(
     noteChange(ctx);
     if (!(await commitOutcome)) await inTransaction(async () => result);
     const answer = toResponse(result);
-    await (await commitOutcome)?.progress?.finish(serializeResponse(answer));
+    await (await commitOutcome)?.progress?.finish(
+      toResponseJson(command, serializeResponse(answer)),
+    );
     return answer;
   } catch (error) {
     const { $idempotencyOf: keyOwner, $idempotencyCommitted: committedKey }: KeyedMeta =
@@ -235,15 +248,18 @@ async function runAndStoreResponse<O extends string>(
 /**
  * Adds the response to the transaction's buffered writes. So an idempotency key needs no extra round trip to MongoDB,
  * and transactions with keys can still share a commit.
- * @returns the JSON of the response
  */
 function storeResponse(
   tx: Pick<Tx, "db" | "collection">,
   storedAt: Date,
-  { _id, hash, actorId, state, shownOnce, seal: encryptionKey }: CommandKey,
+  command: CommandKey,
   value: unknown,
-): string {
-  const answer = shownOnce ? ERASED_RESPONSE : serializeResponse(value);
+): ResponseJson {
+  const { _id, hash, actorId, state, shownOnce, seal: encryptionKey } = command;
+  const json = toResponseJson(
+    command,
+    shownOnce ? ERASED_RESPONSE : serializeResponse(value),
+  );
   libraryCollection<ResponseDoc>(tx, IDEMPOTENCY).later.insertOne({
     _id,
     hash,
@@ -251,10 +267,15 @@ function storeResponse(
     at: storedAt,
     ...(state && { state }),
     ...(encryptionKey
-      ? { answer: ERASED_RESPONSE, sealed: encryptAnswer(answer, encryptionKey) }
-      : { answer }),
+      ? { answer: ERASED_RESPONSE, sealed: encryptAnswer(json.answer, encryptionKey) }
+      : json),
   });
-  return answer;
+  return json;
+}
+
+function toResponseJson({ readHttpMeta }: CommandKey, answer: string): ResponseJson {
+  const httpMeta = readHttpMeta?.();
+  return { answer, ...(httpMeta && { httpMeta }) };
 }
 
 /**

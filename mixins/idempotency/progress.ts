@@ -8,6 +8,7 @@ import type { Db } from "mongodb";
 import {
   ERASED_RESPONSE,
   type ResponseDoc,
+  type ResponseJson,
   readResponse,
   responseCollection,
 } from "./answer.ts";
@@ -36,17 +37,17 @@ const ignoreError = (): void => {};
 export class ActionProgress {
   readonly #db: Db;
   readonly #id: string;
-  readonly #storedJson: string;
+  readonly #stored: ResponseJson;
   readonly #heartbeat: NodeJS.Timeout;
 
   /**
    * Starts the heartbeats.
-   * @param storedJson the provisional response that the transaction has stored
+   * @param stored the provisional response that the transaction has stored
    */
-  constructor(db: Db, _id: string, storedJson: string) {
+  constructor(db: Db, _id: string, stored: ResponseJson) {
     this.#db = db;
     this.#id = _id;
-    this.#storedJson = storedJson;
+    this.#stored = stored;
     const sendHeartbeat = (): unknown =>
       responseCollection(db)
         .updateOne({ _id }, { $inc: { heartbeats: 1 } })
@@ -57,15 +58,26 @@ export class ActionProgress {
   /**
    * Stores the final response, and marks the action as finished. If the response was erased meanwhile, it stays erased.
    */
-  async finish(answer: string): Promise<void> {
+  async finish({ answer, httpMeta }: ResponseJson): Promise<void> {
     clearInterval(this.#heartbeat);
-    if (answer === this.#storedJson) return markFinished(this.#db, this.#id);
-    const answerUnlessErased = {
-      $cond: [{ $eq: ["$answer", ERASED_RESPONSE] }, "$answer", { $literal: answer }],
-    };
+    if (answer === this.#stored.answer && httpMeta === this.#stored.httpMeta)
+      return markFinished(this.#db, this.#id);
+    const unlessErased = (field: string, json: string | undefined): object => ({
+      $cond: [
+        { $eq: ["$answer", ERASED_RESPONSE] },
+        `$${field}`,
+        json ? { $literal: json } : "$$REMOVE",
+      ],
+    });
     await responseCollection(this.#db)
       .updateOne({ _id: this.#id }, [
-        { $set: { state: "finished", answer: answerUnlessErased } },
+        {
+          $set: {
+            state: "finished",
+            answer: unlessErased("answer", answer),
+            httpMeta: unlessErased("httpMeta", httpMeta),
+          },
+        },
       ])
       .catch(ignoreError);
   }

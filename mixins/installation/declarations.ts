@@ -2,9 +2,11 @@
  * Declares the queues and bindings after every connect to RabbitMQ. They cover this node's services, the services in
  * all contracts, and the services that other nodes have registered in MongoDB.
  */
+
+import { randomBytes } from "node:crypto";
 import type { ChannelModel } from "amqplib";
 import type { ConnectionLogger, EventConnection } from "../base/amqp/connection.ts";
-import { claimQueues } from "../base/amqp/owner-marks.ts";
+import { claimQueues, markVhost } from "../base/amqp/owner-marks.ts";
 import {
   assertTopology,
   buildTopology,
@@ -17,6 +19,7 @@ import {
 import { SetupError } from "../base/util/errors/setup-error.ts";
 import type { Settings } from "../options.ts";
 import type { ReleaseRegistry } from "./record.ts";
+import type { Vhost } from "./reports.ts";
 
 const OWNER_PERMISSION_WARNING =
   "RabbitMQ: this login may not mark the queues as this installation's, so a second one on the vhost would take their " +
@@ -43,6 +46,7 @@ export class Declarations {
   #declaredServices: readonly Subscriber[] | undefined;
   #failure: unknown;
   #owner = "";
+  #vhostId: string | undefined;
   /** The services whose consumer has stopped on this node. */
   readonly #stoppedServices = new Set<string>();
   /** The warnings that were already logged, so that each is logged only once. */
@@ -115,6 +119,11 @@ export class Declarations {
     this.#releaseRegistry.leave(service);
   }
 
+  /** The vhost of the latest connection, if its mark could be read. */
+  get vhost(): Vhost | undefined {
+    return this.#vhostId ? { id: this.#vhostId, installation: this.#owner } : undefined;
+  }
+
   get hasBegun(): boolean {
     return this.#owner !== "";
   }
@@ -132,20 +141,23 @@ export class Declarations {
   /**
    * Registers this node's services in MongoDB if they have changed, and declares the queues and bindings of all
    * services.
+   * @param checkVhost runs before the first registration
    * @throws TopologyMismatchError or SetupError if the node's configuration conflicts with RabbitMQ or with other nodes
    */
-  async assert(model: ChannelModel): Promise<void> {
+  async assert(model: ChannelModel, checkVhost: () => Promise<void>): Promise<void> {
     if (!this.hasBegun) return;
     const services = this.#services;
     this.#failure = undefined;
     try {
+      const proposedId = this.#vhostId ?? randomBytes(6).toString("hex");
+      this.#vhostId = await markVhost(model, this.#settings.exchange, proposedId);
       if (services === this.#declaredServices) {
         // Reload the other nodes' subscriptions from MongoDB. An error is ignored, because reconnecting to RabbitMQ
         // must not depend on MongoDB. If a new binding is missed as a result, the relay notices the undelivered events
         // and resends them.
         await this.#releaseRegistry.refresh().catch(() => {});
         await this.#claimQueues(model, services, false);
-      } else await this.#register(model, services);
+      } else await this.#register(model, services, checkVhost);
       const localTopology = this.#toTopology(this.#withoutStopped(services));
       const outdatedQueues = await assertTopology(model, localTopology);
       if (outdatedQueues.length > 0) this.#warnOnce(describeQueueUpgrade(outdatedQueues));
@@ -182,9 +194,14 @@ export class Declarations {
    * bound. Otherwise a misconfigured node could route events to the wrong queues, and older nodes could get a new event
    * type without knowing that a newer node handles it.
    */
-  async #register(model: ChannelModel, services: readonly Subscriber[]): Promise<void> {
+  async #register(
+    model: ChannelModel,
+    services: readonly Subscriber[],
+    checkVhost: () => Promise<void>,
+  ): Promise<void> {
     await this.#releaseRegistry.refresh();
     this.#releaseRegistry.refuseOtherLayout();
+    if (!this.#declaredServices) await checkVhost();
     await this.#claimQueues(model, services, this.#settings.takeOverQueues);
     // Register only the services that consume on this node (`handles`) or have a contract. Any other service may
     // consume events on another node, and this node doesn't know which.

@@ -18,6 +18,7 @@ import { withTimeout } from "../base/util/time/in-time.ts";
 
 export const REPORTS = "backbone.node_reports";
 
+const STOP_TIMEOUT_MS = 1_000;
 /** A node counts as running for this many heartbeat intervals after its last heartbeat. */
 const GRACE_HEARTBEATS = 4;
 /** A healthy replica set confirms a majority write within this time, even on a busy machine. */
@@ -27,6 +28,13 @@ const MAJORITY_TIMEOUT_MS = 3_000;
  * every 10 s.
  */
 const PRIMARY_SILENCE_MS = 12_000;
+
+export interface Vhost {
+  /** The random id that marks the vhost. Its URL can't identify it, because a cluster has several host names. */
+  id: string;
+  /** The name of the node's installation. It differs if the report was copied, as from a backup. */
+  installation: string;
+}
 
 export interface NodeReport {
   /** The `instanceID` of the node's Moleculer broker. */
@@ -39,13 +47,15 @@ export interface NodeReport {
   /** The rates at which the node's services process events. */
   traffic?: Rate[];
   lacksRabbitmq: boolean;
+  /** A node that stops removes this field. */
+  vhost?: Vhost | null;
   /** Always true. Nodes of release 1.9.0 take a node without it for one that ignores pauses. */
   canPause?: true;
   /** Whether `runsUntil` lies in the future. It is not stored, but computed by the query. */
   isRunning?: boolean;
 }
 
-type DescribeNode = () => Pick<NodeReport, "_id" | "node" | "lacksRabbitmq">;
+type DescribeNode = () => Pick<NodeReport, "_id" | "node" | "lacksRabbitmq" | "vhost">;
 
 const IS_RUNNING = { $gt: ["$runsUntil", "$$NOW"] };
 const IS_EXPIRED = { $lt: ["$runsUntil", { $subtract: ["$$NOW", DAY_MS] }] };
@@ -57,6 +67,7 @@ export class NodeReports {
   readonly #heartbeatMs: number;
   #heartbeat: NodeJS.Timeout | undefined;
   #pendingWrite: Promise<void> | undefined;
+  #stop = new AbortController();
   /**
    * Since when this node has been trying to write its heartbeat without success, by `performance.now()`. It is
    * undefined if the latest write has succeeded.
@@ -171,10 +182,28 @@ export class NodeReports {
     ).catch(() => {});
   }
 
-  stop(): void {
+  /** Aborted at the next call of `stop`. */
+  get stopSignal(): AbortSignal {
+    return this.#stop.signal;
+  }
+
+  /** Ends the heartbeats, and withdraws the node's vhost, so that a start on another RabbitMQ need not wait. */
+  async stop(): Promise<void> {
+    const { _id, vhost } = this.#describeNode();
+    const hasReportedVhost = this.#heartbeat && vhost;
+    this.#stop.abort();
+    this.#stop = new AbortController();
     this.#client.off("serverHeartbeatSucceeded", this.#onServerHeartbeat);
     clearInterval(this.#heartbeat);
     this.#heartbeat = undefined;
+    if (!hasReportedVhost) return;
+    await withTimeout(STOP_TIMEOUT_MS, Promise.resolve(this.#pendingWrite), Error)
+      .then(() =>
+        withDeadline(STOP_TIMEOUT_MS, (deadline) =>
+          this.#collection.updateOne({ _id }, { $unset: { vhost: 1 } }, deadline),
+        ),
+      )
+      .catch(() => {});
   }
 
   #listWorkers(): WorkerReport[] {

@@ -2,7 +2,9 @@
  * The pools that run a service's jobs: the pools that the application has declared, one pool for each job type that has
  * `perSecond`, and a default pool for all other job types.
  */
+
 import type { Db } from "mongodb";
+import { SetupError } from "../base/util/errors/setup-error.ts";
 import { rejectUnknownOptions } from "../base/util/errors/unknown-options.ts";
 import { DEFAULT_LANE } from "../outbox/job-row.ts";
 import type { AnyJobKind } from "./job.ts";
@@ -78,6 +80,15 @@ export class JobPools {
       "perSecond",
       "gate",
     ]);
+    if (
+      ![options.concurrency, ...Object.values(options.lanes)].every(
+        (value) => typeof value === "number" && value > 0,
+      )
+    )
+      throw new SetupError(
+        `A pool of ${service} has a wrong concurrency or weight`,
+        "give numbers above 0, such as { lanes: { urgent: 3, bulk: 1 }, concurrency: 4 }",
+      );
     const lanes = Object.keys(options.lanes);
     const name = `pool ${lanes.toSorted()[0]}`;
     const rateLimiter = this.#createRateLimiter(name, options.perSecond);

@@ -16,7 +16,7 @@ import {
   RecordedError,
   toErrorReport,
 } from "../base/util/errors/report.ts";
-import { later } from "../base/util/time/clock.ts";
+import { isDelay, later } from "../base/util/time/clock.ts";
 import { withTimeout } from "../base/util/time/in-time.ts";
 import { Checkpoint } from "../base/util/values/checkpoint.ts";
 import { getField } from "../base/util/values/get-field.ts";
@@ -224,7 +224,14 @@ export class JobRun<O extends string> {
   }
 
   #createTools(run: BackgroundRun, signal: AbortSignal): JobTools<O> {
-    const throttle = async (ms: number) => this.#rateLimiter?.pause?.(ms);
+    const throttle = (ms: number): Promise<void> => {
+      // It throws instead of rejecting, because a rejection that nobody awaits would end the process.
+      if (!isDelay(ms))
+        throw new TypeError(
+          `throttle has got ${String(ms)}; remedy: give a number of milliseconds, up to a year.`,
+        );
+      return Promise.resolve(this.#rateLimiter?.pause?.(Math.max(0, ms)));
+    };
     return run.createTools(this.#tools, { store: this.#store, signal, throttle });
   }
 

@@ -76,6 +76,9 @@ function getState(ctx: Context): CallState {
   return state;
 }
 
+export const isRunningCall = (ctx: Context): boolean =>
+  states.get(ctx)?.isRunning === true;
+
 /** Records that the call may have changed something, so that none of its further transactions is rejected. */
 export function noteChange(ctx: Context | null | undefined): void {
   if (!ctx) return;

@@ -31,7 +31,7 @@ export function checkJobKey({ kind, key }: Pick<JobRequest, "kind" | "key">): Jo
       "A job has no kind; remedy: give { kind, key, data }, and several jobs as tx.schedule(...jobs).",
     );
   const keyString = typeof key === "string" ? key : formatId(key);
-  if (keyString === undefined)
+  if (keyString === undefined || Number.isNaN(key))
     throw new TypeError(`The key of a job ${kind} must be a text, a number or an id.`);
   return { kind, key: keyString };
 }

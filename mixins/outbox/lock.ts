@@ -18,7 +18,7 @@ const preparedDatabases = new WeakSet<Db>();
 
 export function lock(run: CallbackRun, db: Db, key: unknown): Promise<unknown> {
   const name = toIdKey(key);
-  if (!name)
+  if (!name || Number.isNaN(key))
     return run.track(
       Promise.reject(
         new TypeError("tx.lock needs a text, a number or an ObjectId as its key."),

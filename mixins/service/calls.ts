@@ -1,14 +1,23 @@
 /**
- * Middleware hooks for actions that are called from inside a transaction. They send the transaction's buffered inserts
- * before the call, and run the called action outside the transaction.
+ * Middleware hooks for actions that are called from inside a transaction. `this.actions.name()` joins the transaction,
+ * as a method does. Any other call runs outside it, because the balancer may choose another node.
  */
-
-import type { CallingOptions, Context } from "moleculer";
-import { enterCall, findRun, getScope } from "../base/mongo/scope.ts";
-import { callInBackgroundRun } from "../base/telemetry/background-run.ts";
+import type { CallingOptions, Context, Service } from "moleculer";
+import type { CallbackRun } from "../base/mongo/run.ts";
+import {
+  enterCall,
+  findRun,
+  getScope,
+  runInScope,
+  type Scope,
+} from "../base/mongo/scope.ts";
+import { continueBackgroundRun } from "../base/telemetry/background-run.ts";
 import { isServiceUnavailable } from "../base/util/errors/failure.ts";
 import { rethrowFromBackbone } from "../base/util/errors/origin.ts";
+import { getField } from "../base/util/values/get-field.ts";
 import { watchMerge } from "../outbox/input-guard.ts";
+import { markIfRepeated, receiveRepeatedMark } from "../outbox/repeated-calls.ts";
+import type { Tx } from "../outbox/tx.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
 /**
@@ -22,21 +31,52 @@ export type Call = (
   options?: CallingOptions,
 ) => CallPromise;
 
-const prepareCall = (action: string): Promise<void> | undefined =>
-  findRun(getScope().tx)?.prepareCall(action);
+type OwnAction = (params: unknown, options?: CallingOptions) => CallPromise;
+
+/** In the options of a call that joins a transaction, this key has the caller's scope. */
+const JOINED_SCOPE = Symbol("joined scope");
+type JoinedScope = Scope & { tx: Tx };
+
+/** Returns the scope of the transaction that the call has joined, if any. */
+export const findJoinedScope = (
+  ctx: Context | null | undefined,
+): JoinedScope | undefined => Reflect.get(Object(ctx?.options), JOINED_SCOPE);
 
 function markErrorOrigin(error: unknown): never {
   if (isServiceUnavailable(error)) rethrowFromBackbone(error);
   throw error;
 }
 
+/**
+ * Makes a call with `newOptions`. If they have another `meta`, the action's changes are copied to the caller's own,
+ * where Moleculer lets a caller read them.
+ */
+function callWithOptions(
+  ownOptions: CallingOptions | undefined,
+  newOptions: CallingOptions | undefined,
+  call: (options: CallingOptions | undefined) => CallPromise,
+): CallPromise {
+  const [ownMeta, newMeta] = [ownOptions?.meta, newOptions?.meta];
+  if (!ownMeta || !newMeta || ownMeta === newMeta) return call(newOptions);
+  const sentMeta = { ...newMeta };
+  const copyChanges = (): void => {
+    for (const [field, value] of Object.entries(newMeta))
+      if (value !== getField(sentMeta, field)) Object.assign(ownMeta, { [field]: value });
+  };
+  const callPromise = call(newOptions);
+  callPromise.then(copyChanges, copyChanges);
+  return callPromise;
+}
+
+/** Wraps a call that runs outside its caller's transaction. The transaction's buffered inserts are sent first. */
 export const guardCalls =
   (next: Call): Call =>
-  (action, params, options) => {
+  (action, params, ownOptions) => {
+    const options = markIfRepeated(continueBackgroundRun(ownOptions));
     const call = (): CallPromise => {
       const noteMerge = options?.parentCtx && watchMerge(options.parentCtx);
-      const callPromise = callInBackgroundRun(options, (continued) =>
-        next(action, params, continued),
+      const callPromise = callWithOptions(ownOptions, options, (newOptions) =>
+        next(action, params, newOptions),
       );
       if (noteMerge) {
         const note = (): void => noteMerge(callPromise.ctx?.meta);
@@ -44,23 +84,64 @@ export const guardCalls =
       }
       return Object.assign(callPromise.catch(markErrorOrigin), { ctx: callPromise.ctx });
     };
-    const delayedCall: CallPromise | undefined = prepareCall(action)?.then(() => {
-      const callPromise = call();
-      (delayedCall as CallPromise).ctx = callPromise.ctx;
-      return callPromise;
-    });
+    const delayedCall: CallPromise | undefined = findRun(getScope().tx)
+      ?.prepareCall(action)
+      ?.then(() => {
+        const callPromise = call();
+        (delayedCall as CallPromise).ctx = callPromise.ctx;
+        return callPromise;
+      });
     return delayedCall ?? call();
   };
 
-/**
- * Runs a local action outside its caller's transaction. It also calls `prepareCall`, because `this.actions.name()`
- * bypasses the broker's `call` hook.
- */
+/** Makes `this.actions.name()` join the running transaction, unless the call passes an idempotency key that it honours. */
+export function joinOwnActions(service: Service): void {
+  const honoursKeys = getField(service.schema, "idempotent") === true;
+  const actions = service.actions as Record<string, OwnAction>;
+  for (const [name, action] of Object.entries(actions)) {
+    const callSeparately = guardCalls((_, params, options) => action(params, options));
+    actions[name] = (params, options) => {
+      const run = findRun(getScope().tx);
+      if (
+        !run ||
+        run.hasSucceeded ||
+        (honoursKeys && getField(options?.meta, "idempotencyKey"))
+      )
+        return callSeparately(`${service.fullName}.${name}`, params, options);
+      const continued = continueBackgroundRun(options);
+      // The cache must not get uncommitted data, and Moleculer's retry policy would write twice.
+      const meta = { ...continued?.meta, $cache: false };
+      const joined = { ...continued, meta, retries: 0, [JOINED_SCOPE]: getScope() };
+      return run.nest(() =>
+        callWithOptions(options, joined, (newOptions) => action(params, newOptions)),
+      );
+    };
+  }
+}
+
+/** Runs a local action in the transaction that it has joined, or else outside its caller's transaction. */
 export const wrapAction =
   (next: Handler): Handler =>
-  (ctx) =>
-    prepareCall(String(ctx.action?.name))?.then(() => enterCall(ctx, next)) ??
-    enterCall(ctx, next);
+  (ctx) => {
+    const scope = findJoinedScope(ctx);
+    if (scope) return runJoined(ctx, scope, next);
+    receiveRepeatedMark(ctx);
+    return enterCall(ctx, next);
+  };
+
+/** The action is nested once more, because it keeps running after its caller has got a time-out. */
+function runJoined(ctx: Context, scope: JoinedScope, next: Handler): Promise<unknown> {
+  const run = findRun(scope.tx) as CallbackRun;
+  const { broker, service } = ctx;
+  return run.nest(async () => {
+    const writesBefore = run.writes;
+    const result = await runInScope(scope, () => next(ctx));
+    // If the action has cleared the cache, a read before the commit may fill it with the old data again.
+    if (broker.cacher && run.writes > writesBefore)
+      scope.tx.afterCommit(() => broker.cacher?.clean(`${service?.fullName}.**`));
+    return result;
+  });
+}
 
 export const wrapListener =
   (next: Handler): Handler =>

@@ -6,6 +6,8 @@
 export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "Pictures and videos lose all hidden data": [],
   "A compensated dead letter is replayed only with `force`": [],
+  "An action that a handler or a transaction calls may not write": [],
+  "The library rejects more silent mistakes": ["peer amqplib: it was removed"],
   "An import asks about a row that may be an erased stay": [
     "route POST /api/v1/buildings/{id}/import: takes /query answers",
     "route POST /api/v1/buildings/{id}/contacts: takes /query answers",

@@ -23,6 +23,8 @@ export interface QueueOwnership {
   takeOver: boolean;
 }
 
+const UNKNOWN_OWNER = "unknown";
+
 const toMarkerName = (name: string): string => `${name}.owner`;
 
 /**
@@ -51,10 +53,24 @@ async function markOwner(
     // texts.
     return (
       /current is[^']{1,20}'([^']{1,200})\.owner'/.exec(messageOfError(error))?.[1] ??
-      "unknown"
+      UNKNOWN_OWNER
     );
   }
 }
+
+/**
+ * Returns the id that marks the vhost. All hosts of a cluster give the same id, and a new or emptied vhost takes
+ * `proposedId`. It returns undefined if the id can't be read, as when the RabbitMQ user lacks the permission.
+ */
+export const markVhost = (
+  source: ChannelSource,
+  exchange: string,
+  proposedId: string,
+): Promise<string | undefined> =>
+  markOwner(source, exchange, proposedId).then(
+    (id = proposedId) => (id === UNKNOWN_OWNER ? undefined : id),
+    ignoreReplyCodes(REPLY_CODE.accessRefused),
+  );
 
 const createOtherOwnerError = (
   queue: string,

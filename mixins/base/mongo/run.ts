@@ -22,6 +22,10 @@ export class CallbackRun {
   readonly locks: HeldLocks;
   /** The number of writes that this execution of the transaction's callback has made. */
   writes = 0;
+  /** If this is set, the callback may only read, and its first write fails with this error. */
+  writeError: Error | undefined;
+  /** Whether the transaction has the option `retry: false`. */
+  runsOnce = false;
   /** `later` writes keep this object, so that a failed write can name the action that it came too late to prevent. */
   nextCall: NextCall = {};
   readonly #nestedTransactions = new Set<Promise<unknown>>();
@@ -90,7 +94,7 @@ export class CallbackRun {
   }
 
   /**
-   * Call it before the transaction's callback calls an action, whose effects a rollback can't undo. Buffered inserts
+   * Call it before the transaction's callback calls an action that doesn't join it, whose effects a rollback can't undo. Buffered inserts
    * that the callback has awaited are sent first, and must succeed. The call is rejected if the library's batching may
    * force the callback to run again, which would repeat the action.
    * @returns a promise that the call must wait for, if any. It rejects if the call must not be made
@@ -143,10 +147,10 @@ export class CallbackRun {
   /**
    * Counts a write, and checks it against the `tx.lock` keys that the transaction's callback holds.
    * @throws LockSharedError if concurrent parts of the callback, as in a `Promise.all`, have interfered with each other
-   * under the same key. This also aborts the transaction
+   * under the same key, or `writeError`. This also aborts the transaction
    */
   noteWrite(namespace: string, listIds?: () => DocumentIds): void {
-    const error = this.locks.noteWrite(namespace, listIds);
+    const error = this.writeError ?? this.locks.noteWrite(namespace, listIds);
     if (error) throw this.attempt.abort(this.attempt.queue.failStep(error));
     this.writes++;
   }

@@ -224,24 +224,12 @@ const isRerun = (error: unknown): boolean =>
 export const findBackgroundRun = (): BackgroundRun | undefined =>
   getScope().background as BackgroundRun | undefined;
 
-/** Makes a call that continues the request of the current handler or job, unless its options name another request. */
-export function callInBackgroundRun<P extends Promise<unknown>>(
+/** Lets a call continue the request of the current handler or job, unless its options name another request. */
+export function continueBackgroundRun(
   options: CallingOptions | undefined,
-  call: (options: CallingOptions | undefined) => P,
-): P {
+): CallingOptions | undefined {
   if (options?.parentCtx)
-    return call(owners.get(options.parentCtx)?.addHeaders(options) ?? options);
-  const run = findBackgroundRun();
-  if (!run || options?.requestID || options?.ctx) return call(options);
-  const continued = run.continueRequest(options);
-  const sentMeta = { ...continued.meta };
-  const result = call(continued);
-  // Moleculer lets a caller read the action's changes from the `meta` that it has passed.
-  const copyChanges = (): void => {
-    for (const [field, value] of Object.entries(continued.meta ?? {}))
-      if (options?.meta && value !== getField(sentMeta, field))
-        Object.assign(options.meta, { [field]: value });
-  };
-  result.then(copyChanges, copyChanges);
-  return result;
+    return owners.get(options.parentCtx)?.addHeaders(options) ?? options;
+  if (options?.requestID || options?.ctx) return options;
+  return findBackgroundRun()?.continueRequest(options) ?? options;
 }

@@ -23,6 +23,7 @@ import { normalizeServiceName } from "../../base/contracts/schema/checked-action
 import { checkWriteFilter } from "../../base/mongo/filters.ts";
 import { SetupError } from "../../base/util/errors/setup-error.ts";
 import { rejectUnknownOptions } from "../../base/util/errors/unknown-options.ts";
+import { isPlainObject } from "../../base/util/values/checkpoint.ts";
 import { getField } from "../../base/util/values/get-field.ts";
 import { findOuterTx } from "../../outbox/join-or-begin.ts";
 import { getBackbone } from "../../service/backbone-of-service.ts";
@@ -139,7 +140,13 @@ export class OutboxAdapter extends BaseAdapter {
   }
   findByIds(ids: readonly unknown[]): Promise<Document[]> {
     return this.find({
-      query: { _id: { $in: ids.map((id) => this.stringToObjectID(id)) } },
+      query: {
+        _id: {
+          $in: ids
+            .filter((id) => !hasOperator(id))
+            .map((id) => this.stringToObjectID(id)),
+        },
+      },
     });
   }
 
@@ -223,9 +230,16 @@ function ignoresUndefined(adapter: OutboxAdapter, update: Document): boolean {
   return adapter.dropIn === false;
 }
 
-/** Builds the filter for an id. It uses `$eq`, because a caller could send an object with a query operator as the id. */
+/** No stored id has a field that begins with `$`, so a caller who sends a query object as the id finds nothing. */
+const hasOperator = (id: unknown): boolean =>
+  Object(id) === id &&
+  isPlainObject(id as object) &&
+  Object.entries(id as object).some(
+    ([field, value]) => field.startsWith("$") || hasOperator(value),
+  );
+
 const byId = (adapter: OutboxAdapter, id: unknown): Document => ({
-  _id: { $eq: adapter.stringToObjectID(id) },
+  _id: hasOperator(id) ? { $in: [] } : { $eq: adapter.stringToObjectID(id) },
 });
 
 const buildFilter = ({ query = {}, search }: Search): Filter<Document> =>

@@ -30,6 +30,13 @@ const kinds = [
     giveUp: () => add("async"),
   },
   {
+    kind: "throttled",
+    async run({ data }, { throttle }) {
+      void throttle(Number(data.ms));
+    },
+    retryAfter: () => null,
+  },
+  {
     kind: "nan",
     run: async (job) => (job.failures ? add("nan") : fail()),
     retryAfter: () => Number.NaN,
@@ -43,7 +50,7 @@ const shop = {
     jobsMixin({ kinds: kinds.slice(0, 1) }),
     { mixins: [jobsMixin({ kinds: kinds.slice(1) })] },
   ],
-  actions: { add: ({ params }) => run(add(params.id)) },
+  actions: { add: { repeatable: true, handler: ({ params }) => run(add(params.id)) } },
   consumes: { "thing.counted": ({ payload }, tx) => addTwice(payload.id)(tx) },
 };
 const { broker, all, settled, create } = await setUp(async (defer) => {
@@ -108,12 +115,34 @@ describe("nested transactions", () => {
     },
   );
 
-  it("a transaction in a called action that conflicts with its caller throws TRANSACTION_SELF_CONFLICT", async () => {
+  it("a transaction in a repeatable action that conflicts with its caller throws TRANSACTION_SELF_CONFLICT", async () => {
     const ended = run(
       addTwice("called", () => broker.call("shop.add", { id: "called" })),
     );
     await expect(ended).rejects.toMatchObject({ code: "TRANSACTION_SELF_CONFLICT" });
   });
+});
+
+it("a number that is no delay or no key is rejected where it is given", async () => {
+  const delays = ["NaN", "Infinity", String(Date.now()), "-1"];
+  await schedule(...delays.map((ms) => ({ kind: "throttled", data: { ms } })));
+  await settled();
+  const { items } = await broker.call("shop.failedJobs.list", { kind: "throttled" });
+  expect(items.map(({ error }) => error.code)).toEqual(Array(3).fill("TypeError"));
+  await expect(run((tx) => tx.lock(Number.NaN))).rejects.toThrow(/key/);
+  await expect(schedule({ kind: "add", key: Number.NaN, data: {} })).rejects.toThrow(
+    /key/,
+  );
+  const consumes = { "thing.counted": { handle() {}, lingerMs: Number.NaN } };
+  const pools = (pool) => [
+    jobsMixin({ kinds: [], pools: () => [{ concurrency: 1, lanes: { a: 1 }, ...pool }] }),
+  ];
+  for (const [schema, message] of [
+    [{ mixins: [consumerMixin()], consumes }, /lingerMs/],
+    [{ mixins: pools({ concurrency: Number.NaN }) }, /concurrency/],
+    [{ mixins: pools({ lanes: { a: Number.NaN } }) }, /weight/],
+  ])
+    expect(() => create().createService({ name: "wrong", ...schema })).toThrow(message);
 });
 
 it.each([

@@ -1,8 +1,13 @@
-/** Tests what a developer with Moleculer's habits gets from handlers and jobs: their context, and the actions that they call. */
+/** Tests what a developer with Moleculer's habits gets from handlers and jobs: their context, their errors, and the actions that they call. */
+
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { Errors } from "moleculer";
+import DbService from "moleculer-db";
+import { consumerMixin, idempotencyMixin, jobsMixin, outboxMixin } from "#backbone";
+import { OutboxAdapter } from "#backbone/db";
 import { waitFor } from "#harness/waits";
-import { deferPerTest } from "../../support/fixtures/set-up.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround, waitForDeadLetter } from "./ground.ts";
 
 const defer = deferPerTest();
@@ -185,3 +190,283 @@ describe("the context of handlers and jobs", () => {
     },
   );
 });
+
+it("a Moleculer error's type is the code of its dead letter and of its failed job", async () => {
+  const refuse = (type) =>
+    Promise.reject(new Errors.MoleculerClientError("Refused.", 422, type));
+  const charge = {
+    kind: "charge",
+    run: () => refuse("CARD_BLOCKED"),
+    retryAfter: () => null,
+  };
+  const deposits = {
+    name: "deposits",
+    mixins: [consumerMixin(), jobsMixin({ kinds: [charge] })],
+    consumes: {
+      "order.placed": {
+        handle: ({ payload }) => refuse(payload.sku),
+        isFinal: () => true,
+      },
+    },
+  };
+  const { broker, settled } = await start([orders(), deposits]);
+  await broker.call("orders.place", { skus: ["CARD_EXPIRED", "FRAUD_SUSPECTED", ""] });
+  await broker
+    .getLocalService("deposits")
+    .transaction(null, (tx) => tx.schedule({ kind: "charge", data: {} }));
+  await settled();
+  const { items: groups } = await broker.call("deposits.deadLetters.groups");
+  expect(groups.map(({ code }) => code).sort()).toEqual([
+    "CARD_EXPIRED",
+    "FRAUD_SUSPECTED",
+    "MoleculerClientError",
+  ]);
+  const { items: jobs } = await broker.call("deposits.failedJobs.list", {
+    status: "open",
+  });
+  expect(jobs.map(({ error }) => error.code)).toEqual(["CARD_BLOCKED"]);
+});
+
+/** The actions of these services run the function that `scripts` has under the call's id, also on another node. */
+const scripts = new Map();
+const add = (_id) => (tx) =>
+  tx.collection("counts").updateOne({ _id }, { $inc: { n: 1 } }, { upsert: true });
+function runScript(ctx) {
+  const { id } = ctx.params;
+  return (
+    scripts.get(id)?.call(this, ctx) ?? this.transaction(ctx, add(id)).then(() => {})
+  );
+}
+const createCounter = (name) => ({
+  name,
+  mixins: [outboxMixin(), idempotencyMixin()],
+  actions: {
+    add: runScript,
+    touch: { repeatable: true, handler: runScript },
+    forward: (ctx) => ctx.call(`${name}.add`, ctx.params),
+    narrow: {
+      bulkhead: { enabled: true, concurrency: 1, maxQueueSize: 5 },
+      handler: runScript,
+    },
+    count: {
+      cache: true,
+      async handler(ctx) {
+        const read = (tx) => tx.collection("counts").findOne({ _id: ctx.params.id });
+        return (await this.transaction(ctx, read))?.n ?? 0;
+      },
+    },
+  },
+});
+const createdNames = [];
+const shared = await setUp(async (defer) => {
+  const ground = await libraryGround(defer);
+  const cluster = { transporter: "Fake", namespace: ground.options.database("habits") };
+  const products = {
+    name: "products",
+    mixins: [DbService, consumerMixin()],
+    adapter: new OutboxAdapter(),
+    collection: "products",
+    settings: { fields: ["name"] },
+    entityCreated: ({ name }) => void createdNames.push(name),
+    consumes: {
+      async "script.wanted"({ payload }, tx, tools) {
+        await scripts.get(payload.id).call(this, tx, tools);
+      },
+    },
+  };
+  await ground.start([createCounter("far")], {}, cluster);
+  const broker = await ground.start(
+    [createCounter("near"), products, { name: "legacy", mixins: [DbService] }],
+    {},
+    { ...cluster, cacher: "Memory", retryPolicy: { enabled: true, delay: 1 } },
+  );
+  await broker.waitForServices("far", 0, 10);
+  return { ...ground, broker };
+});
+
+describe("an action that is called from a transaction or a handler", () => {
+  const { broker, all, settled } = shared;
+  const near = broker.getLocalService("near");
+  const count = async (service, _id) =>
+    (await all(service, "counts", { _id }))[0]?.n ?? 0;
+  const fail = () => Promise.reject(new Error("A hiccup."));
+  const handle = async (id, script) => {
+    scripts.set(id, script);
+    await near.transaction(null, async (tx) => tx.publish("script.wanted", { id }));
+    await settled();
+  };
+
+  it("this.actions stores one entity after a retry, and entityCreated hears only of that one", async () => {
+    let runs = 0;
+    await handle("create", async function () {
+      await this.actions.create({ name: `run ${++runs}` });
+      if (runs === 1) await fail();
+    });
+    expect((await all("products", "products")).map(({ name }) => name)).toEqual([
+      `run ${runs}`,
+    ]);
+    await waitFor(() => createdNames.length > 0, { message: "entityCreated" });
+    expect(createdNames).toEqual([`run ${runs}`]);
+  });
+
+  it("this.actions bypasses the cache, which is cleared after the commit", async () => {
+    const id = "cached";
+    expect(await broker.call("near.count", { id })).toBe(0);
+    const addAndCount = () =>
+      near.actions.add({ id }).then(() => near.actions.count({ id }));
+    await expect(near.transaction(null, () => addAndCount().then(fail))).rejects.toThrow(
+      "A hiccup.",
+    );
+    expect(await broker.call("near.count", { id })).toBe(0);
+    expect(await near.transaction(null, addAndCount)).toBe(1);
+    expect(await broker.call("near.count", { id })).toBe(1);
+  });
+
+  it("this.actions is committed even without await or after a time-out, and is never retried by Moleculer", async () => {
+    await near.transaction(null, async () => void near.actions.add({ id: "unawaited" }));
+    const timedOut = Promise.withResolvers();
+    scripts.set("slow", (ctx) =>
+      timedOut.promise.then(() => near.transaction(ctx, add("slow"))),
+    );
+    await near.transaction(null, () =>
+      near.actions.add({ id: "slow" }, { timeout: 1 }).catch(timedOut.resolve),
+    );
+    expect([await count("near", "unawaited"), await count("near", "slow")]).toEqual([
+      1, 1,
+    ]);
+  });
+
+  it.each(["near.add", "far.add", "near.forward", "far.forward", "legacy.create"])(
+    "%s may not write, and the error names the action and the remedies",
+    async (action) => {
+      const meta = {};
+      const call = near.transaction(null, () =>
+        broker.call(action, { id: action }, { meta }),
+      );
+      await expect(call).rejects.toMatchObject({
+        code: "ACTION_NOT_REPEATABLE",
+        message: expect.stringMatching(
+          `^${action.replace("forward", "add")} .*job.*key.*repeatable`,
+        ),
+      });
+      expect([
+        await count("near", action),
+        await count("far", action),
+        await broker.call("legacy.count"),
+      ]).toEqual([0, 0, 0]);
+      // The same `meta` must not carry the rule to a later call.
+      await broker.call("far.add", { id: `after ${action}` }, { meta });
+    },
+  );
+
+  it("a handler whose call would write becomes a dead letter at its first attempt", async () => {
+    await handle("rejected", (_, { ctx }) =>
+      ctx.call("far.add", { id: "from a handler" }),
+    );
+    expect(await waitForDeadLetter(broker, "products")).toMatchObject({
+      code: "ACTION_NOT_REPEATABLE",
+      attempts: 1,
+    });
+  });
+
+  it.each(["near", "far"])(
+    "%s may read, and may write if it is repeatable or gets a key",
+    async (service) => {
+      const meta = () => ({ idempotencyKey: "once" });
+      await near.transaction(null, async () => {
+        expect(await broker.call(`${service}.count`, { id: "nothing" })).toBe(0);
+        await broker.call(`${service}.touch`, { id: "repeatable" });
+        for (const _ of [1, 2])
+          await broker.call(`${service}.add`, { id: "keyed" }, { meta: meta() });
+      });
+      expect([await count(service, "repeatable"), await count(service, "keyed")]).toEqual(
+        [1, 1],
+      );
+    },
+  );
+
+  it("this.actions with a key of its own commits separately, and once", async () => {
+    const call = () =>
+      near.actions.add({ id: "own key" }, { meta: { idempotencyKey: "own" } });
+    for (const _ of [1, 2])
+      await near.transaction(null, () => call().then(fail)).catch(() => {});
+    expect(await count("near", "own key")).toBe(1);
+  });
+
+  it("calls under retry: false and from afterCommit may write", async () => {
+    const call = () => broker.call("near.add", { id: "free" });
+    await near.transaction(null, call, { retry: false });
+    await new Promise((resolve) =>
+      near.transaction(null, async (tx) => tx.afterCommit(() => resolve(call()))),
+    );
+    expect(await count("near", "free")).toBe(2);
+  });
+
+  it("a call that waits in a bulkhead behind a transaction's call may write", async () => {
+    const [entered, released] = [Promise.withResolvers(), Promise.withResolvers()];
+    scripts.set("blocking", () => entered.resolve() ?? released.promise);
+    const first = near.transaction(null, () =>
+      broker.call("near.narrow", { id: "blocking" }),
+    );
+    await entered.promise;
+    const second = broker.call("near.narrow", { id: "waiting" });
+    await nextTurn();
+    released.resolve();
+    await Promise.all([first, second]);
+    expect(await count("near", "waiting")).toBe(1);
+  });
+
+  it("@moleculer/database and moleculer-db's own adapters can't write inside a transaction, but outside", async () => {
+    // This is how @moleculer/database reaches its adapter.
+    const adapter = { insert: async (entity) => entity };
+    const posts = broker.createService({
+      name: "posts",
+      methods: {
+        getAdapter: async () => adapter,
+        async createEntity(_, entity) {
+          return (await this.getAdapter()).insert(entity);
+        },
+      },
+    });
+    for (const write of [
+      () => posts.createEntity(null, { n: 1 }),
+      () => broker.getLocalService("legacy").actions.create({ n: 1 }),
+    ]) {
+      await expect(near.transaction(null, write)).rejects.toThrow(
+        /survive a rollback.*tx\.collection/,
+      );
+      expect(await write()).toMatchObject({ n: 1 });
+    }
+  });
+});
+
+it.each(["near", "far"])(
+  "a repeated call of %s gets the HTTP status and headers that the action has set, but no cookie",
+  async (service) => {
+    scripts.set("http", async function (ctx) {
+      ctx.meta.$statusCode = 201;
+      await this.transaction(ctx, add("http"));
+      ctx.meta.$location = "/orders/17";
+      Object.assign(ctx.meta.$responseHeaders, {
+        etag: "1",
+        "Set-Cookie": "session=secret",
+      });
+    });
+    const post = async (request) => {
+      const meta = { idempotencyKey: "http", $responseHeaders: { request } };
+      await shared.broker.call(`${service}.add`, { id: "http" }, { meta });
+      return meta;
+    };
+    await post("first");
+    expect(await post("second")).toEqual({
+      idempotencyKey: "http",
+      idempotencyReplayed: true,
+      $statusCode: 201,
+      $location: "/orders/17",
+      $responseHeaders: { request: "second", etag: "1" },
+    });
+    expect(JSON.stringify(await shared.all(service, "idempotency"))).not.toContain(
+      "secret",
+    );
+  },
+);

@@ -2,9 +2,11 @@
  * Tests the installation's record of its databases and queues, the ownership of queues, and collections that are not
  * the library's.
  */
+
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { createVhost } from "#harness/servers";
 import { waitFor } from "#harness/waits";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
@@ -141,6 +143,40 @@ describe("a second installation on the same vhost", () => {
     await expect(startMoved({})).rejects.toThrow(ownershipError);
     await (await startMoved({ takeOverQueues: true })).stop();
     await expect(ground.start([consumer("shipping")])).rejects.toThrow("copy_relay");
+  });
+});
+
+describe("a second vhost with the same databases", () => {
+  it("a node starts there only after the first vhost's nodes have stopped or crashed", async () => {
+    const { start, options, client, all } = await libraryGround(defer);
+    const { amqpUrl, dispose } = await createVhost();
+    defer(dispose);
+    const fast = { relay: false, relayOptions: { leaseMs: 500 } };
+    const startThere = () => start([consumer("caretaker")], { ...fast, amqpUrl });
+    const first = await start([orders()], fast);
+    await expect(startThere()).rejects.toThrow(/another RabbitMQ or vhost.*`database`/);
+    expect(await all("relay", "service_releases", { service: "caretaker" })).toEqual([]);
+
+    const otherName = options.amqpUrl.replace("127.0.0.1", "localhost");
+    await (await start([orders()], { ...fast, amqpUrl: otherName })).stop();
+
+    const [{ vhost }] = await all("relay", "backbone.node_reports", {
+      node: first.nodeID,
+    });
+    await first.stop();
+    expect(await all("relay", "backbone.node_reports", { vhost })).toEqual([]);
+    const crashed = {
+      node: "crashed",
+      vhost,
+      at: new Date(),
+      runsUntil: new Date(Date.now() + 1_000),
+      workers: [],
+    };
+    await client
+      .db(options.database("relay"))
+      .collection("backbone.node_reports")
+      .insertOne(crashed);
+    await (await startThere()).stop();
   });
 });
 

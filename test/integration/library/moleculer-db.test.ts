@@ -117,6 +117,13 @@ it("the entity is not stored if its event violates the contract", async () => {
   expect(await count()).toBe(0);
 });
 
+it("the service does not start without a contract if other services have one", async () => {
+  const contracts = [defineContract({ service: "stock", events: {}, consumes: [] })];
+  await expect(startProducts({ contracts })).rejects.toThrow(
+    /Remedy: declare product\.created/,
+  );
+});
+
 it("the adapter joins the transaction of an action or a handler", async () => {
   const { call, deliver, events, count } = await startProducts();
   await expect(call("products.bundle", { fails: true })).rejects.toThrow("No bulb.");

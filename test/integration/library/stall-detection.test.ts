@@ -185,7 +185,7 @@ it("every node's health check reports stalled processing with its cause until it
   );
   expect(messages.sort()).toEqual([
     expect.stringMatching(/^A job of the kind print has failed 5\d times$/),
-    "Events of calling keep waiting for something that is unavailable (ServiceNotFoundError)",
+    "Events of calling keep waiting for something that is unavailable (SERVICE_NOT_FOUND)",
     "Events of the type order.plcaed wait in the outbox, because no queue is bound for them",
     "Jobs of the kind print are due and nobody takes them, because no node runs that kind",
     "The schedule print of dead was due at 2020-01-02T00:00:00.000Z, and no node runs it",

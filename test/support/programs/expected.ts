@@ -6,9 +6,8 @@ import { expect } from "@jest/globals";
 import { ACCIDENTS } from "./generate.ts";
 
 const FAILING_STEPS = [...ACCIDENTS, "callAfterFailure"];
-const INSERTING_STEPS = "insert insertLater nest nestOwnContext nestStore compare".split(
-  " ",
-);
+const INSERTING_STEPS =
+  "insert insertLater nest nestOwnContext nestStore nestAction compare".split(" ");
 const STEPS_USING_AN_ID = [
   ...INSERTING_STEPS,
   "nestOtherService",

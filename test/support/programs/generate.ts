@@ -24,6 +24,7 @@ const THROUGH_TX = [
   "nest",
   "nestOwnContext",
   "nestStore",
+  "nestAction",
   "nestOtherService",
   "saveModel",
   "updateModel",

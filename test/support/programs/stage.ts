@@ -130,6 +130,10 @@ export async function openStage(defer, mode) {
         await Promise.all([work(), work()]);
         return answers.sort();
       },
+      /** Runs the function in the call's parameters, in the transaction that the call has joined. */
+      nest(ctx) {
+        return this.transaction(ctx, ctx.params.work);
+      },
       balance: () =>
         getDatabase(name)
           .collection("totals")
@@ -141,12 +145,15 @@ export async function openStage(defer, mode) {
     name: "other",
     mixins: [outboxMixin()],
     actions: {
-      write(ctx) {
-        return this.transaction(ctx, (tx) =>
-          tx
-            .collection("totals")
-            .updateOne({ _id: ctx.params.owner }, { $inc: { n: 1 } }, { upsert: true }),
-        ).then(() => {});
+      write: {
+        repeatable: true,
+        handler(ctx) {
+          return this.transaction(ctx, (tx) =>
+            tx
+              .collection("totals")
+              .updateOne({ _id: ctx.params.owner }, { $inc: { n: 1 } }, { upsert: true }),
+          ).then(() => {});
+        },
       },
     },
   };

@@ -109,6 +109,7 @@ export const STEPS = {
   nest: (run) => run.service.transaction(run.ctx, addRow(run)),
   nestOwnContext: (run) =>
     run.service.transaction(Context.create(run.service.broker), addRow(run)),
+  nestAction: (run) => run.service.actions.nest({ work: addRow(run) }),
   nestStore: (run) =>
     run.service.broker.backbone.store(run.service.name, {}).inTransaction(addRow(run)),
   nestOtherService: (run) =>

@@ -1,6 +1,6 @@
 /** Tests that mistakes in the library's setup fail at startup with the reason and a remedy. */
 import { readFileSync } from "node:fs";
-import { expect, it, jest } from "@jest/globals";
+import { expect, it } from "@jest/globals";
 import { ServiceBroker } from "moleculer";
 import DbService from "moleculer-db";
 import { backbone, consumerMixin, idempotencyMixin, outboxMixin } from "#backbone";
@@ -127,18 +127,4 @@ it("the manual documents exactly the options that the library's setup function b
   expect(() => backbone({ unknown: 1 })).toThrow(
     `there are ${documentedOptions.join(", ")}.`,
   );
-});
-
-it("a service that uses @moleculer/database gets one warning with a remedy", () => {
-  const broker = createBroker(backbone(urls));
-  const warn = jest.fn();
-  jest.spyOn(broker, "getLogger").mockReturnValue({ ...broker.logger, warn });
-  broker.createService({
-    name: "posts",
-    mixins: [outboxMixin(), outboxMixin()],
-    methods: { createEntity: handle, getAdapter: handle },
-  });
-  expect(warn.mock.calls).toEqual([
-    [expect.stringMatching(/survive a rollback.*Remedy/)],
-  ]);
 });

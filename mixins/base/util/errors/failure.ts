@@ -247,13 +247,19 @@ export function countsAsAttempt(error: unknown): boolean {
 }
 
 /**
- * Returns a stable identifier of an error for logs, headers and dead letters: its code if that is a string, and
- * otherwise its name.
+ * Returns a stable identifier of an error for logs, headers and dead letters: its code if that is a string, or the
+ * `type` of a Moleculer error, whose code is a number, and otherwise its name.
  */
 export function getErrorCode(error: unknown): string {
-  const [code, name] = [getField(error, "code"), getField(error, "name")];
-  if (typeof code === "string" && code !== "") return code;
-  return typeof name === "string" && name !== "" ? name : "UNKNOWN";
+  const code = getField(error, "code");
+  const names = [
+    typeof code === "number" ? getField(error, "type") : code,
+    getField(error, "name"),
+  ];
+  return (
+    names.find((name): name is string => typeof name === "string" && name !== "") ??
+    "UNKNOWN"
+  );
 }
 
 /**
