@@ -60,7 +60,10 @@ const blog = broker.createService({
       ],
     }),
   ],
-  actions: { write: ({ params }) => Post.create(params) },
+  actions: {
+    write: ({ params }) => Post.create(params),
+    touch: { repeatable: true, handler: ({ params }) => Post.create(params) },
+  },
   consumes: { "draft.sent": () => createAndFailOnce("handler") },
 });
 const posts = broker.createService({
@@ -300,10 +303,14 @@ test("writes that the callback has not awaited are rejected and not stored", asy
   await assertTitles();
 });
 
-test("an action called inside a transaction commits independently of it", async () => {
+test("an action called inside a transaction may write only if it is repeatable, and then commits independently", async () => {
+  await assert.rejects(
+    transact(() => broker.call("blog.write", { title: "b" })),
+    { code: "ACTION_NOT_REPEATABLE" },
+  );
   await assert.rejects(
     transact(() =>
-      broker.call("blog.write", { title: "a" }).then(() => assert.fail("Undo.")),
+      broker.call("blog.touch", { title: "a" }).then(() => assert.fail("Undo.")),
     ),
     /Undo/,
   );
