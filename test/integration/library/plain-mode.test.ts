@@ -1,6 +1,7 @@
 /**
  * Tests that programs give the same results with the library's optimisations as in plain mode, which turns them off,
  * and on `isolate` as on RabbitMQ.
+ * @jest-sandbox because a loaded Mongoose would keep the brokers of later test files from starting
  */
 import { expect, it } from "@jest/globals";
 import { setUp } from "../../support/fixtures/set-up.ts";
