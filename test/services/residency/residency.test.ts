@@ -236,13 +236,13 @@ it("extracts a document's text again, only once, if it was stored as lines inste
       { stream: Readable.from([pdf]) },
     );
   await documents(residency.db).updateMany(
-    {},
+    { kind: upload.kind },
     {
       $set: { pieces: [rule.replace(" only", "\nOnly")] },
       $unset: { hasParagraphs: "" },
     },
   );
-  const before = await documents(residency.db).find().toArray();
+  const before = await documents(residency.db).find({ kind: upload.kind }).toArray();
   for (let starts = 0; starts < 2; starts++) {
     await reextractOutdatedTexts(residency.broker.backbone);
     await residency.clock.advance(1_000);
