@@ -1,4 +1,4 @@
-import { errorsOf, notFound } from "#backbone/basics";
+import { errorsOf, failure, notFound } from "#backbone/basics";
 
 export const PictureUnreadableError = errorsOf(415)(
   "PICTURE_UNREADABLE",
@@ -9,6 +9,7 @@ export const VideoUnreadableError = errorsOf(415)(
   "VIDEO_UNREADABLE",
   () => "This video is damaged or incomplete, so its metadata can't be removed.",
 );
+export const FileNotCleanedError = failure("FILE_NOT_CLEANED");
 export const AttachmentTypeError = errorsOf(415)(
   "ATTACHMENT_TYPE",
   (detectedType: string | undefined) =>

@@ -11,6 +11,7 @@ import { backOff, HOUR_MS } from "#backbone/basics";
 import type { Doc } from "#backbone/support";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { DomainMigration } from "#shared/domain/parts";
+import { FileNotCleanedError } from "../errors.ts";
 import { FILE_BUCKET, type FileMetadata, THUMBNAIL_ID } from "../file.ts";
 import { isPictureOrVideo, stripMetadata } from "../metadata/remove-metadata.ts";
 import { convertPicture, readMetadata } from "../pictures.ts";
@@ -29,10 +30,6 @@ interface FileOwner<S extends string> {
 }
 
 const MAX_FAILURES = 10;
-
-class FileNotCleanedError extends Error {
-  readonly code = "FILE_NOT_CLEANED";
-}
 
 export function createFileCleaning<S extends string>({
   bucket = FILE_BUCKET,
