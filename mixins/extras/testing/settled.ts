@@ -58,10 +58,15 @@ export async function settled(
   );
 }
 
-/** @throws SetupError if an option is unknown */
+/** @throws SetupError if an option is unknown, or the deadline is not a number */
 export function readDeadline(options: SettleOptions = {}): number {
   rejectUnknownOptions("The wait for background work", options, ["deadlineMs"]);
-  return options.deadlineMs ?? 30_000;
+  const { deadlineMs = 30_000 } = options;
+  if (typeof deadlineMs === "number" && deadlineMs >= 0) return deadlineMs;
+  throw new SetupError(
+    `deadlineMs is ${String(deadlineMs)}`,
+    "give it a number of milliseconds that is not negative",
+  );
 }
 
 export async function waitUntilIdle(

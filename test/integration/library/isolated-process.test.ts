@@ -293,6 +293,10 @@ describe("advance", () => {
   it.each([-1, "15m", undefined, Infinity])("rejects %s as a time", (ms) =>
     expect(app.advance(ms)).rejects.toThrow("a number of milliseconds"),
   );
+
+  it.each([-1, "5s", NaN])("rejects %s as a deadline", (deadlineMs) =>
+    expect(app.settled({ deadlineMs })).rejects.toThrow("a number of milliseconds"),
+  );
 });
 
 describe("an event from outside", () => {
