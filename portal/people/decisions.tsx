@@ -4,10 +4,17 @@ import type { VNode } from "preact";
 import { api, type Residency } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { TextArea } from "../ui/fields.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
-import { CorrectLastDay, MoveOut, MoveToFlat, toLeaver, useStaying } from "./leaving.tsx";
+import {
+  CorrectLastDay,
+  MoveOut,
+  MoveToFlat,
+  ReasonField,
+  Revoke,
+  toLeaver,
+  useStaying,
+} from "./leaving.tsx";
 import { FirstDayField, MovedOutNote, RelationField, readRelation } from "./parts.tsx";
 import { t } from "./words.ts";
 
@@ -32,11 +39,7 @@ export function ResidencyActions({ residency }: { residency: Residency }): VNode
           <p>{t.confirmHelp}</p>
           <FirstDayField />
         </DialogButton>
-        <RejectButton
-          residency={residency}
-          title={t.reject}
-          route="/residencies/{id}/reject"
-        />
+        <Reject residency={residency} />
       </>
     );
   if (residency.status === "ended" || residency.status === "revoked")
@@ -47,11 +50,7 @@ export function ResidencyActions({ residency }: { residency: Residency }): VNode
       <MoveOut {...toLeaver(residency)} />
       <MoveToFlat {...toLeaver(residency)} />
       <EditResidency residency={residency} />
-      <RejectButton
-        residency={residency}
-        title={t.revoke}
-        route="/residencies/{id}/revoke"
-      />
+      <Revoke residency={residency} />
     </>
   );
 }
@@ -84,29 +83,19 @@ function EditResidency({ residency }: { residency: Residency }): VNode {
   );
 }
 
-const RejectButton = (props: {
-  residency: Residency;
-  title: string;
-  route: "/residencies/{id}/reject" | "/residencies/{id}/revoke";
-}): VNode => (
+const Reject = ({ residency: { id } }: { residency: Residency }): VNode => (
   <DialogButton
-    title={props.title}
+    title={t.reject}
     kind="danger"
-    draft={`refusal/${props.residency.id}`}
+    draft={`refusal/${id}`}
     explain={explain}
     onSubmit={({ text }) =>
-      api.post(props.route, {
-        path: { id: props.residency.id },
+      api.post("/residencies/{id}/reject", {
+        path: { id },
         body: { reason: text("reason") },
       })
     }
   >
-    <TextArea
-      name="reason"
-      label={t.reason}
-      help={t.reasonHelp}
-      rows={2}
-      maxLength={500}
-    />
+    <ReasonField />
   </DialogButton>
 );

@@ -14,6 +14,7 @@ import { PagedList, WhenLoaded } from "../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
+import { LeavingPreview } from "./leaving-preview.tsx";
 import { useMembers } from "./members.ts";
 import { roles, t } from "./words.ts";
 
@@ -166,6 +167,7 @@ function DeputyRow({
         onSubmit={() => api.delete("/deputies/{id}", { path })}
       >
         <p>{t.endDeputyHelp({ name })}</p>
+        <LeavingPreview way="term_end" id={id} />
       </DialogButton>
     </>
   );

@@ -1,5 +1,5 @@
 /**
- * The dialogs for a person who leaves a flat: a move-out, its correction, and a move to another flat of the building.
+ * The dialogs for a person who leaves a flat: a move-out, its correction, a revocation, and a move to another flat.
  * They ask a manager about the other members of the household.
  */
 import type { VNode } from "preact";
@@ -12,13 +12,14 @@ import { formatDay } from "../language/format.ts";
 import { useFlats } from "../money/flats.tsx";
 import { manages, usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { CheckField, Field, Select } from "../ui/fields.tsx";
+import { CheckField, Field, Select, TextArea } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
 import type { FlatIds } from "./flat-records.tsx";
+import { endChosenTerms, LeavingPreview } from "./leaving-preview.tsx";
 import { getEntryId, getOccupantName, LastDayField, type Occupant } from "./parts.tsx";
 import { RadioQuestion } from "./same-person.tsx";
 import { t } from "./words.ts";
@@ -42,12 +43,16 @@ export const toLeaver = (residency: Residency): Props => {
   };
 };
 
-function setLastDay(person: Leaver, to: string | null): Promise<unknown> {
+function setLastDay(
+  person: Leaver,
+  to: string | null,
+  answeredFor: string[] = [],
+): Promise<unknown> {
   const path = { id: getEntryId(person) };
   if (!person.residencyId) return api.patch("/contacts/{id}", { path, body: { to } });
   return person.hasEnded || to === null
     ? api.patch("/residencies/{id}", { path, body: { to } })
-    : api.post("/residencies/{id}/end", { path, body: { on: to } });
+    : api.post("/residencies/{id}/end", { path, body: { on: to, answeredFor } });
 }
 
 async function move(
@@ -92,12 +97,16 @@ function useLeaving({ person, flat: { buildingId: id, unitId } }: Props, isMove 
     .map((residency) => toLeaver(residency).person)
     .filter(({ to }) => isCorrection && to === person.to);
   const sharesDay = ({ to }: Leaver): boolean => to !== null && to === person.to;
-  // A landlord and a tenant are separate households. A family member belongs to whoever has the same last day.
-  const household = [...(query.data?.items[0]?.people ?? []), ...formerResidents].filter(
+  const others: Leaver[] = [
+    ...(query.data?.items[0]?.people ?? []),
+    ...formerResidents,
+  ].filter((other) => getEntryId(other) !== getEntryId(person));
+  // A landlord and a tenant are separate households, even with the same last day.
+  const sharers = others.filter(
     (other) =>
-      getEntryId(other) !== getEntryId(person) &&
+      sharesDay(other) &&
       ([person.relation, "family"].includes(other.relation) ||
-        (isCorrection && person.relation === "family" && sharesDay(other))),
+        (isCorrection && person.relation === "family")),
   );
   function renderQuestion(other: Leaver): VNode {
     const [id, name] = [getEntryId(other), getOccupantName(other)];
@@ -117,23 +126,26 @@ function useLeaving({ person, flat: { buildingId: id, unitId } }: Props, isMove 
       />
     );
   }
-  const isConcerned = (other: Leaver, day: string): boolean =>
-    (other.from ?? "") <= day &&
-    (sharesDay(other) || (!person.hasEnded && (other.to === null || other.to > day)));
-  const askHousehold = (isAsked: (other: Leaver) => boolean): VNode => (
+  const ask = (people: Leaver[], day = "9999"): VNode => (
     <WhenLoaded<unknown> query={isCorrection && query.data ? residencies : query}>
-      {() => household.filter(isAsked).map(renderQuestion)}
+      {() => people.filter(({ from }) => (from ?? "") <= day).map(renderQuestion)}
     </WhenLoaded>
   );
+  const listStayingAfter = (household: Leaver[], day: string): Leaver[] =>
+    household.filter(
+      (other) => !sharesDay(other) && (other.to === null || other.to > day),
+    );
   const listChosen = ({ text }: FormValues): Leaver[] =>
-    household.filter((other) => text(getEntryId(other)) === "leaves");
+    others.filter((other) => text(getEntryId(other)) === "leaves");
   // A residency that has not begun is cancelled by an earlier last day.
   const { from, residencyId } = person;
   const firstDay = !from || (residencyId && from > today) ? "" : from;
   return {
     today,
     listChosen,
-    askWhoSharesDay: (): VNode => askHousehold(sharesDay),
+    ask,
+    listAnswered: ({ has }: FormValues): string[] => others.map(getEntryId).filter(has),
+    askWhoSharesDay: (): VNode => ask(sharers),
     // The person comes last, so that their dialog is still there if another request fails.
     listLeavers(values: FormValues): Leaver[] {
       // The server would reject such a day only after the requests for the others, or for the new flat.
@@ -143,7 +155,18 @@ function useLeaving({ person, flat: { buildingId: id, unitId } }: Props, isMove 
     },
     renderQuestions: (day: string): VNode => (
       <>
-        {isManager && day && askHousehold((other) => isConcerned(other, day))}
+        {!person.hasEnded && (
+          <LeavingPreview
+            way="move_out"
+            id={getEntryId(person)}
+            on={day >= today ? day : undefined}
+            isHouseholdOnly={isMove}
+            askHousehold={(household) =>
+              isManager && day && ask(listStayingAfter(household, day), day)
+            }
+          />
+        )}
+        {isManager && day && ask(sharers, day)}
         {day && day < today && !person.hasEnded && (
           <CheckField
             key={day}
@@ -203,9 +226,12 @@ const LeaverName = ({ person: { name, email } }: Props): VNode | null =>
 
 export function MoveOut(props: Props): VNode {
   const { person } = props;
-  const { listLeavers, renderQuestions } = useLeaving(props);
+  const { listLeavers, listAnswered, renderQuestions } = useLeaving(props);
   async function submit(values: FormValues): Promise<void> {
-    for (const leaver of listLeavers(values)) await setLastDay(leaver, values.text("to"));
+    const leavers = listLeavers(values);
+    await endChosenTerms(values);
+    for (const leaver of leavers)
+      await setLastDay(leaver, values.text("to"), listAnswered(values));
   }
   return (
     <DialogButton
@@ -223,6 +249,36 @@ export function MoveOut(props: Props): VNode {
     </DialogButton>
   );
 }
+
+export function Revoke({ residency }: { residency: Residency }): VNode {
+  const props = toLeaver(residency);
+  const { ask, listChosen, listAnswered } = useLeaving(props, true);
+  async function submit(values: FormValues): Promise<void> {
+    const body = { reason: values.text("reason"), answeredFor: listAnswered(values) };
+    for (const leaver of [...listChosen(values), props.person]) {
+      const path = { id: getEntryId(leaver) };
+      await (leaver.residencyId
+        ? api.post("/residencies/{id}/revoke", { path, body })
+        : api.delete("/contacts/{id}", { path }));
+    }
+  }
+  return (
+    <DialogButton
+      title={t.revoke}
+      kind="danger"
+      draft={`refusal/${residency.id}`}
+      explain={explain}
+      onSubmit={submit}
+    >
+      <ReasonField />
+      <LeavingPreview way="revocation" id={residency.id} askHousehold={ask} />
+    </DialogButton>
+  );
+}
+
+export const ReasonField = (): VNode => (
+  <TextArea name="reason" label={t.reason} help={t.reasonHelp} rows={2} maxLength={500} />
+);
 
 export function CorrectLastDay({ residency }: { residency: Residency }): VNode {
   const { id, status, to: lastDay } = residency;

@@ -5,7 +5,6 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
-import { useApi } from "../api/hooks.ts";
 import { formatDay } from "../language/format.ts";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
@@ -13,9 +12,8 @@ import { installed } from "../shell/services.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
-import { WhenLoaded } from "../ui/loaded.tsx";
-import { FactList } from "../ui/page.tsx";
 import { explain } from "./explain.ts";
+import { LeavingPreview } from "./leaving-preview.tsx";
 import { t } from "./words.ts";
 
 export const readAffected = ({ text }: FormValues): Record<string, number> =>
@@ -54,7 +52,7 @@ export function RemoveFlat({ id, lastDay }: FlatProps): VNode {
           />
         </>
       )}
-      <RemovalPreview collection="units" id={id} />
+      <LeavingPreview way="unit_retirement" id={id} />
     </DialogButton>
   );
 }
@@ -111,42 +109,7 @@ export function RemoveBuilding({ id }: { id: string }): VNode {
       onSubmit={remove}
     >
       <p>{t.removeBuildingHelp}</p>
-      <RemovalPreview collection="buildings" id={id} />
+      <LeavingPreview way="building_retirement" id={id} />
     </DialogButton>
   );
 }
-
-const RemovalPreview = ({
-  collection,
-  id,
-}: {
-  collection: "units" | "buildings";
-  id: string;
-}): VNode => (
-  <WhenLoaded query={useApi(`/${collection}/{id}/retirement-preview`, { path: { id } })}>
-    {({ affected, openTickets, openDangers }) => (
-      <div class="mb-3">
-        <input type="hidden" name="affected" value={JSON.stringify(affected)} />
-        {openDangers.length > 0 && (
-          <div class="alert alert-danger">
-            {t.openDangers}
-            <ul class="mb-0">
-              {openDangers.map((danger) => (
-                <li key={danger.id}>{danger.title}</li>
-              ))}
-            </ul>
-          </div>
-        )}
-        <FactList
-          facts={[
-            [t.losingAccess, affected.residents || undefined],
-            [t.losingEntry, affected.contacts || undefined],
-            [t.losingClaim, affected.claims || undefined],
-            [t.losingCode, affected.codes || undefined],
-            [t.openTickets, openTickets || undefined],
-          ]}
-        />
-      </div>
-    )}
-  </WhenLoaded>
-);

@@ -8,11 +8,11 @@ import { api, type User } from "../api/api.ts";
 import { loadAllPages } from "../api/hooks.ts";
 import { pause } from "../api/pause.ts";
 import { isAdmin, usePerson } from "../shell/person.ts";
-import { AssignedWork } from "../tickets/assigned-work.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Select } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
+import { LeavingPreview } from "./leaving-preview.tsx";
 import { roles, t } from "./words.ts";
 
 type Grant = User["roles"][number];
@@ -62,19 +62,30 @@ function RevokeDialog({
   if (!needsSuccessor && userId === me.id) return null;
   // The user may also be the main manager of removed buildings, which `buildings` doesn't list. If no successor is
   // asked for, the current administrator takes these over.
-  const submit = ({ text }: FormValues) =>
-    revokeGrants(userId, grants, needsSuccessor ? text("successor") : me.id);
-  const buildingIds =
-    grants.length > 1
-      ? buildings.map(({ id }) => id)
-      : grants.flatMap(({ buildingId }) => buildingId ?? []);
-  const deskIds = grants.flatMap(({ role, buildingId }) =>
-    role === "manager" || role === "staff" ? (buildingId ?? []) : [],
-  );
+  const [grant, isEverywhere] = [grants[0], grants.length > 1];
+  async function submit({ text }: FormValues): Promise<void> {
+    await revokeGrants(userId, grants, needsSuccessor ? text("successor") : me.id);
+    // A term remains in a building in which the user lives.
+    for (const term of isEverywhere ? await loadAllPages("/deputies", {}) : [])
+      if (term.userId === userId)
+        await api.delete("/deputies/{id}", { path: { id: term.id } });
+  }
+  const buildingIds = isEverywhere
+    ? buildings.map(({ id }) => id)
+    : grants.flatMap(({ buildingId }) => buildingId ?? []);
   return (
     <DialogButton {...button} kind="danger" onSubmit={submit}>
       {children}
-      {deskIds.length > 0 && <AssignedWork userId={userId} buildingIds={deskIds} />}
+      <LeavingPreview
+        way="dismissal"
+        id={userId}
+        {...(!isEverywhere &&
+          grant &&
+          grant.role !== "resident" && {
+            role: grant.role,
+            buildingId: grant.buildingId ?? undefined,
+          })}
+      />
       {needsSuccessor && <SuccessorField buildingIds={buildingIds} leavingId={userId} />}
     </DialogButton>
   );
@@ -96,7 +107,10 @@ async function revokeGrants(
     (await api.get("/users/{id}", { path: { id } })).roles.filter((grant) =>
       includesGrant(grants, grant),
     );
-  for (const { role, buildingId } of await loadRemainingGrants()) {
+  for (const grant of grants) {
+    // The end of a job also takes the role that a term as deputy has granted.
+    if (!includesGrant(await loadRemainingGrants(), grant)) continue;
+    const { role, buildingId } = grant;
     const path = { id: buildingId ?? "" };
     const building = role === "manager" && (await api.get("/buildings/{id}", { path }));
     if (building && building.managerId === id)

@@ -31,7 +31,12 @@ export function SaleQuestions(props: {
             <a class="alert-link" href={flatHref(id, question.unitId)}>
               {question.unitName}
             </a>
-            : {t.saleQuestion({ ...question, hasFees: installed.billing })}{" "}
+            :{" "}
+            {t.saleQuestion({
+              ...question,
+              formerName: question.formerName || t.nameless,
+              hasFees: installed.billing,
+            })}{" "}
             {question.hasJoined && t.saleJoined}
             <Answers {...question} />
           </li>

@@ -4,13 +4,13 @@ import { useList } from "../api/hooks.ts";
 import { formatDay } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { isAdmin, useBuilding, usePerson } from "../shell/person.ts";
-import { AssignedWork } from "../tickets/assigned-work.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { PagedList } from "../ui/loaded.tsx";
 import { Row, Rows } from "../ui/page.tsx";
 import { Deputies, useDeputies } from "./deputies.tsx";
 import { InviteStaff } from "./invite-staff.tsx";
+import { LeavingPreview } from "./leaving-preview.tsx";
 import { PeoplePage } from "./parts.tsx";
 import { RevokeRole } from "./revoke-role.tsx";
 import { roles, t } from "./words.ts";
@@ -62,20 +62,22 @@ function MemberRow({
   );
   const dismiss = (): Promise<unknown> =>
     api.delete("/buildings/{id}/staff/{userId}", { path: { id, userId } });
-  const removeButton = memberRoles.includes("manager")
-    ? canAppoint && (
-        <RevokeRole
-          userId={userId}
-          name={name}
-          grant={{ role: "manager", buildingId: id }}
-        />
-      )
-    : memberRoles.includes("staff") && (
-        <DialogButton class="btn-sm" title={t.dismiss} kind="danger" onSubmit={dismiss}>
-          <p>{t.dismissHelp({ name })}</p>
-          <AssignedWork userId={userId} buildingIds={[id]} />
-        </DialogButton>
-      );
+  // Removing a caretaker who is a deputy ends both roles.
+  const removeButton =
+    memberRoles.includes("manager") && !(isDeputy && memberRoles.includes("staff"))
+      ? canAppoint && (
+          <RevokeRole
+            userId={userId}
+            name={name}
+            grant={{ role: "manager", buildingId: id }}
+          />
+        )
+      : memberRoles.includes("staff") && (
+          <DialogButton class="btn-sm" title={t.dismiss} kind="danger" onSubmit={dismiss}>
+            <p>{t.dismissHelp({ name })}</p>
+            <LeavingPreview way="dismissal" id={userId} buildingId={id} />
+          </DialogButton>
+        );
   return (
     <Row
       title={canAppoint ? <a href={`/app/admin/users/${userId}`}>{name}</a> : name}

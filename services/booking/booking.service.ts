@@ -1,3 +1,4 @@
+import { createLeavingHandler } from "#shared/access/holdings";
 import { createNameHandlers } from "#shared/directory/name-handlers";
 import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
@@ -6,14 +7,20 @@ import { booking } from "./contract.ts";
 import { createDeps } from "./deps.ts";
 import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
 import { onPayment } from "./handlers/on-payment.ts";
-import { onResidentUnverified } from "./handlers/on-resident-unverified.ts";
 import { onSaga } from "./handlers/on-saga.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
+import { holdings } from "./holdings.ts";
+import {
+  cancelLeftoversJob,
+  scheduleLeftoverCheck,
+} from "./migrations/cancel-leftovers.ts";
 import { setDefaults } from "./migrations/set-defaults.ts";
 import { BOOKINGS, ensureIndexes } from "./repository.ts";
 import { cancelAffectedJob } from "./resources/cancel-affected.ts";
 import { timeZoneChangeJob } from "./resources/time-zone.ts";
 import { expireEntryJob, offerJob } from "./waiting/offers.ts";
+
+const onLeaving = createLeavingHandler(holdings);
 
 export default domain(booking, {
   reads: BOOKINGS,
@@ -22,15 +29,23 @@ export default domain(booking, {
     resourceId: { collection: "resources" },
   },
   indexes: ensureIndexes,
-  migrations: [setDefaults],
+  migrations: [setDefaults, scheduleLeftoverCheck],
   deps: createDeps,
-  jobs: [bookingTimerJob, cancelAffectedJob, offerJob, expireEntryJob, timeZoneChangeJob],
+  jobs: [
+    bookingTimerJob,
+    cancelAffectedJob,
+    offerJob,
+    expireEntryJob,
+    timeZoneChangeJob,
+    cancelLeftoversJob,
+  ],
   actions,
   handlers: {
     ...onPayment,
     ...createNameHandlers<"booking">(),
     ...onBuildingUpdated,
-    ...onResidentUnverified,
+    "resident.unverified": onLeaving,
+    "user.role_changed": onLeaving,
     ...onSaga,
     ...onUserDeleted,
   },

@@ -1,5 +1,6 @@
 import Type from "typebox";
 import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
+import { listHoldingsAction } from "#shared/access/holdings-contract";
 import {
   type ActionsOf,
   action,
@@ -234,6 +235,12 @@ export const booking = defineContract({
       },
       { personal: { of: "userId", blank: { reason: null } } },
     ),
+    /** An upgrade has cancelled the future bookings of somebody who had been removed from the staff. */
+    "booking.leftovers_cancelled": event({
+      userId: Id,
+      buildingId: Id,
+      count: Type.Integer(),
+    }),
     "booking.checked_in": event({ ...bookingFields, userId, at: Time, version }),
     "booking.moved": event({
       ...bookingFields,
@@ -253,13 +260,14 @@ export const booking = defineContract({
     }),
   },
   whilePaused:
-    "Paid bookings are not confirmed, and residents who have left keep their bookings.",
+    "Paid bookings are not confirmed, and people who have left keep their bookings.",
   consumes: [
     "payment.succeeded",
     "payment.failed",
     "payment.disputed",
     "refund.issued",
     "resident.unverified",
+    "user.role_changed",
     "saga.resumed",
     "saga.compensated",
     "user.deleted",
@@ -472,6 +480,7 @@ export const booking = defineContract({
       params: { buildingId: Id, from: Time, to: Time },
       result: Type.Object({ items: UsageSchema }),
     }),
+    listHoldings: listHoldingsAction,
     exportPerson: exportPerson({
       bookings: Type.Array(BookingSchema),
       waiting: Type.Array(WaitingSchema),

@@ -1,4 +1,5 @@
 import Type from "typebox";
+import { listHoldingsAction } from "#shared/access/holdings-contract";
 import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
 import { exportPerson, Id, Time } from "#shared/fields";
 import { ExportedFileUrl } from "#shared/files/file-links";
@@ -82,6 +83,7 @@ export const community = defineContract({
     ...fileActions,
     ...messageActions,
     ...peopleActions,
+    listHoldings: listHoldingsAction,
     exportPerson: exportPerson({
       posts: Type.Array(PostSchema),
       comments: Type.Array(CommentSchema),

@@ -1,7 +1,8 @@
 /** Declares the internal actions with which other services look up accounts and tokens. */
 import Type from "typebox";
+import { HoldingKindSchema, heldItemFields } from "#shared/access/holdings-contract";
 import { action } from "#shared/contract";
-import { Id, NameSchema, nullable, Time } from "#shared/fields";
+import { described, Id, NameSchema, nullable, oneOf, Time } from "#shared/fields";
 import { ActorSchema, JwksSchema, RoleSchema } from "./schemas.ts";
 
 export const internalActions = {
@@ -119,6 +120,46 @@ export const internalActions = {
       displayName: Type.String(),
       /** The e-mail address, or null if the account does not exist or its address is not verified. */
       email: nullable(Type.String()),
+    }),
+  }),
+  rolesOf: action({
+    summary:
+      "Return a user's roles, also those that need a second factor first, or null for a deleted account",
+    access: "internal",
+    params: { userId: Id },
+    result: Type.Object({ roles: nullable(ActorSchema.properties.roles) }),
+  }),
+  previewLeaving: action({
+    summary:
+      "Return the reasons that people would keep after a leaving, and their roles and terms as deputy",
+    access: "internal",
+    params: {
+      userIds: Type.Array(Id),
+      buildingId: Type.Optional(Id),
+      unitIds: Type.Array(Id, { description: "The units that the people leave." }),
+      roles: Type.Array(RoleSchema, { description: "The roles that they lose." }),
+      terms: described(
+        oneOf("stay", "lose_trust", "end"),
+        "`lose_trust` applies the rule for a removal, as a lost role always does. `end` ends all terms in the building, or everywhere.",
+      ),
+      deputyId: Type.Optional(
+        described(Id, "Ends only this term, and names the person."),
+      ),
+      isEverybody: Type.Optional(
+        Type.Boolean({
+          description: "Adds the building's staff, providers and deputies.",
+        }),
+      ),
+    },
+    result: Type.Object({
+      people: Type.Array(Type.Pick(ActorSchema, ["userId", "roles", "memberships"])),
+      items: Type.Array(
+        Type.Object({
+          ...heldItemFields,
+          kind: HoldingKindSchema,
+          ends: Type.Boolean(),
+        }),
+      ),
     }),
   }),
   hasRole: action({

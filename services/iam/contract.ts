@@ -302,7 +302,7 @@ export const iam = defineContract({
     }),
     grantRole: action({
       summary:
-        "Grant a role. manager, staff and provider apply to one building. The account's sessions end",
+        "Grant a role. manager, staff and provider apply to one building. The account's sessions end, unless it has this role in another building",
       access: "admin",
       worksWhenRetired: ({ role }) => role === "manager",
       params: { id: Id, role: RoleSchema, buildingId: Type.Optional(Id) },

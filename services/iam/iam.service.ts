@@ -12,6 +12,7 @@ import { onBuilding } from "./handlers/on-building.ts";
 import { onProviderUpdated } from "./handlers/on-provider-updated.ts";
 import { onResident } from "./handlers/on-resident.ts";
 import { ensureIndexes } from "./indexes.ts";
+import { checkTermJob, scheduleTermChecks } from "./migrations/check-terms.ts";
 import { deleteOrphanedInvitations } from "./migrations/delete-orphaned-invitations.ts";
 import { lowercaseRoleBuildingIds } from "./migrations/lowercase-building-ids.ts";
 import { removeOverwrittenPasswords } from "./migrations/remove-overwritten-passwords.ts";
@@ -25,6 +26,7 @@ export default domain(iam, {
     lowercaseRoleBuildingIds,
     deleteOrphanedInvitations,
     removeOverwrittenPasswords,
+    scheduleTermChecks,
   ],
   async prepare(backbone) {
     await ensureFirstAdmin(backbone);
@@ -45,6 +47,7 @@ export default domain(iam, {
     forgetAddressJob,
     deleteAgainJob,
     deputyTimer,
+    checkTermJob,
     correctTimeZonesJob,
     retiredBuildingsJob,
   ],

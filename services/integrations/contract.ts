@@ -1,5 +1,6 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
+import { listHoldingsAction } from "#shared/access/holdings-contract";
 import {
   type ActionsOf,
   action,
@@ -169,6 +170,7 @@ export const integrations = defineContract({
       rest: { ...command(`${DELIVERIES_PATH}/{deliveryId}/resend`), perMinute: 60 },
     }),
     ...failedDeliveryActions,
+    listHoldings: listHoldingsAction,
     exportPerson: exportPerson({
       apiKeys: Type.Array(ApiKeySchema),
       webhookEndpoints: Type.Array(EndpointSchema),

@@ -4,7 +4,6 @@
  */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
-import { findNoLongerManagedBuildings } from "#shared/access/lost-rights";
 import type { Actor } from "#shared/actor";
 import type { EndpointDoc, Principal } from "./model.ts";
 import { findKey } from "./repository.ts";
@@ -31,12 +30,12 @@ async function findLostRight(
   { userId, keyId }: Principal,
   buildingIds: readonly string[],
 ): Promise<DisabledBecause | undefined> {
-  const lostBuildingIds = await findNoLongerManagedBuildings(
-    call,
-    { userId, buildingId: null },
-    buildingIds,
+  const responses = await Promise.all(
+    buildingIds.map((buildingId) =>
+      call("iam.hasRole", { userId, buildingId, roles: ["manager"] }),
+    ),
   );
-  if (lostBuildingIds.length > 0) return "owner_not_manager";
+  if (responses.some(({ allowed }) => !allowed)) return "owner_not_manager";
   if (keyId === null) return undefined;
   const key = await findKey(db, keyId);
   return key && key.expiresAt > now ? undefined : "key_ended";

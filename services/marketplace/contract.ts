@@ -1,7 +1,9 @@
 /**
  * The contract of the marketplace service. It combines the actions and events of providers, listings, quotes and jobs.
  */
+
 import Type from "typebox";
+import { listHoldingsAction } from "#shared/access/holdings-contract";
 import {
   type ActionsOf,
   defineContract,
@@ -78,6 +80,7 @@ export const marketplace = defineContract({
     ...quoteActions,
     ...workingWhenRetired(jobActions),
     ...opsActions,
+    listHoldings: listHoldingsAction,
     exportPerson: exportPerson({
       provider: Type.Union([ProviderSchema, Type.Null()]),
       listings: Type.Array(ListingSchema),

@@ -21,7 +21,8 @@ import { SYSTEM_ACTOR_ID } from "./system.ts";
  */
 export const PRIVATE_ORDERS = { forBuilding: { $ne: true } } as const;
 
-const NOT_STARTED_STATUSES: readonly JobStatus[] = ["payment_pending", "booked"];
+export const NOT_STARTED_JOBS = { status: { $in: ["payment_pending", "booked"] } };
+export const UNDECIDED_QUOTES = { status: { $in: [...OPEN_STATUSES, "closed"] } };
 
 /**
  * Cancels the person's jobs that have not begun, and withdraws their undecided quotes.
@@ -36,10 +37,7 @@ export async function cancelOpenOrders(
   reason: string,
 ): Promise<void> {
   // Jobs are cancelled first, because cancelling an unpaid job reopens its quote, which the second loop then withdraws.
-  const notStartedJobs = {
-    ...personFilter,
-    status: { $in: [...NOT_STARTED_STATUSES] },
-  } as Filter<JobDoc>;
+  const notStartedJobs = { ...personFilter, ...NOT_STARTED_JOBS } as Filter<JobDoc>;
   for (const job of await jobs(tx).find(notStartedJobs).toArray()) {
     const after =
       side === "customer" && isAwaitingProvider(job, tx.now)
@@ -47,10 +45,7 @@ export async function cancelOpenOrders(
         : cancel(job, side, reason, tx.now);
     await saveJobTransition(tx, job, after, SYSTEM_ACTOR_ID);
   }
-  const openQuotes = {
-    ...personFilter,
-    status: { $in: [...OPEN_STATUSES, "closed"] },
-  } as Filter<QuoteDoc>;
+  const openQuotes = { ...personFilter, ...UNDECIDED_QUOTES } as Filter<QuoteDoc>;
   for (const quote of await quotes(tx).find(openQuotes).toArray())
     await saveQuoteTransition(
       tx,

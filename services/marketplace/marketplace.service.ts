@@ -3,10 +3,9 @@ import { deleteOrphanedFiles } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
 import { marketplace } from "./contract.ts";
 import { documentTimerJob } from "./documents/expiry.ts";
+import { onLeaving } from "./handlers/on-leaving.ts";
 import { onModerationResult } from "./handlers/on-moderation-result.ts";
 import { onPayment } from "./handlers/on-payment.ts";
-import { onResidentUnverified } from "./handlers/on-resident-unverified.ts";
-import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onSaga } from "./handlers/on-saga.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { workTimerJob } from "./jobs/change.ts";
@@ -49,8 +48,7 @@ export default domain(marketplace, {
   handlers: {
     ...onModerationResult,
     ...onPayment,
-    ...onResidentUnverified,
-    ...onRoleChanged,
+    ...onLeaving,
     ...onSaga,
     ...onUserDeleted,
   },

@@ -23,6 +23,7 @@ import { onIncident } from "./handlers/on-incident.ts";
 import { onInvitation } from "./handlers/on-invitation.ts";
 import { onInvoice } from "./handlers/on-invoice.ts";
 import { onJob } from "./handlers/on-job.ts";
+import { onLeaving } from "./handlers/on-leaving.ts";
 import { onPayment } from "./handlers/on-payment.ts";
 import { onPost } from "./handlers/on-post.ts";
 import { onProvider } from "./handlers/on-provider.ts";
@@ -86,6 +87,7 @@ export default domain(notifications, {
     ...onUserDeleted,
     ...onBuilding,
     ...onDeputy,
+    ...onLeaving,
     ...onResident,
     ...onInvitation,
     ...onTicket,

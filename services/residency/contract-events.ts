@@ -198,6 +198,8 @@ export const events = {
     },
     { personal: { of: "userId", blank: { explanation: null } } },
   ),
+  /** A resident leaves, and nobody has said whether the members of their household leave too. */
+  "household.left_behind": event({ buildingId: Id, unitId: Id, unitName: Type.String() }),
   /** An owner or tenant has deleted their user account. They stay on the contact list, but without an e-mail address. */
   "contact.login_deleted": event({
     contactId: Id,

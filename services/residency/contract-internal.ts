@@ -178,6 +178,13 @@ export const internalActions = {
     params: { userId: Id, buildingId: Id },
     result: Type.Object({ unitIds: Type.Array(Id) }),
   }),
+  revokedAt: action({
+    summary:
+      "Return when a manager last revoked one of the user's residencies in a building",
+    access: "internal",
+    params: { userId: Id, buildingId: Id },
+    result: Type.Object({ at: nullable(Time) }),
+  }),
   residentSince: action({
     summary:
       "Return the units in which these people are verified residents, and since when",

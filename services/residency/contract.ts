@@ -17,6 +17,7 @@ import { events } from "./contract-events.ts";
 import { internalActions } from "./contract-internal.ts";
 import { documentActions } from "./documents/contract.ts";
 import { BuildingDocumentSchema, DocumentRevisionSchema } from "./documents/schemas.ts";
+import { AnsweredFor, leavingActions } from "./leaving/contract.ts";
 import { partnerActions } from "./partners/contract.ts";
 import { HouseholdSchema, peopleActions } from "./residencies/contract.ts";
 import { retirementActions } from "./retirement/contract.ts";
@@ -198,10 +199,11 @@ export const residency = defineContract({
       rest: command("/residencies/{id}/reject"),
     }),
     revokeResidency: action({
-      summary: "Revoke a verified residency",
+      summary:
+        "Revoke a verified residency. The invitations that the resident has asked for, and their terms as deputy, end too",
       access: "manager",
       worksWhenRetired: true,
-      params: byIdWithReason,
+      params: { ...byIdWithReason, answeredFor: AnsweredFor },
       result: ResidencySchema,
       rest: command("/residencies/{id}/revoke"),
     }),
@@ -210,10 +212,11 @@ export const residency = defineContract({
         "End a residency, now or at the end of a given day, or withdraw a claim that is not decided yet",
       access: "user",
       worksWhenRetired: true,
-      params: { id: Id, on: Type.Optional(LastDay) },
+      params: { id: Id, on: Type.Optional(LastDay), answeredFor: AnsweredFor },
       result: ResidencySchema,
       rest: command("/residencies/{id}/end"),
     }),
+    ...leavingActions,
     ...internalActions,
     exportPerson: exportPerson({
       residencies: Type.Array(ResidencySchema),

@@ -1,3 +1,4 @@
+import { createLeavingHandler } from "#shared/access/holdings";
 import { domain } from "#shared/domain/domain";
 import { deleteOrphanedFiles } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
@@ -7,8 +8,9 @@ import { residency } from "./contract.ts";
 import { createDeps } from "./deps.ts";
 import { deleteDocumentFileJob, extractTextJob, REVISIONS } from "./documents/store.ts";
 import { onEmailVerified } from "./handlers/on-email-verified.ts";
-import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
+import { holdings } from "./leaving/holdings.ts";
+import { askAboutHouseholdJob } from "./leaving/household.ts";
 import { documentCleaning } from "./migrations/clean-files.ts";
 import { ensureContactIds } from "./migrations/contact-ids.ts";
 import { confirmFirstDays } from "./migrations/first-days.ts";
@@ -59,6 +61,7 @@ export default domain(residency, {
     moveOutJob,
     endUnitJob,
     remindJob,
+    askAboutHouseholdJob,
     offerUnitsJob,
     eraseWithoutNameJob,
     eraseDeletedSellersJob,
@@ -71,6 +74,6 @@ export default domain(residency, {
   handlers: {
     ...onUserDeleted,
     ...onEmailVerified,
-    ...onRoleChanged,
+    "user.role_changed": createLeavingHandler(holdings),
   },
 });

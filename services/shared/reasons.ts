@@ -22,6 +22,7 @@ export const REASONS = {
   noCheckIn: "Nobody checked in in time.",
   endedBeforeStart: "The booking ended before it began.",
   residencyEnded: "The residency used for the booking has ended.",
+  roleEnded: "The person no longer works for the building.",
   timeDoesNotExist: "This time does not exist in the building's corrected time zone.",
   accountDeleted: "The account was deleted.",
   customerMovedOut: "The customer has moved out.",

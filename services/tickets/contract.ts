@@ -1,5 +1,6 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
+import { listHoldingsAction } from "#shared/access/holdings-contract";
 import { type ActionsOf, action, defineContract, type EventsOf } from "#shared/contract";
 import { NAME_EVENTS } from "#shared/directory/events";
 import {
@@ -350,6 +351,7 @@ export const tickets = defineContract({
       result: TicketSchema,
       rest: command("/tickets/{id}/rating"),
     }),
+    listHoldings: listHoldingsAction,
     exportPerson: exportPerson({
       tickets: Type.Array(TicketSchema),
       comments: Type.Array(CommentSchema),

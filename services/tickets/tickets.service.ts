@@ -1,3 +1,4 @@
+import { createLeavingHandler } from "#shared/access/holdings";
 import { createNameHandlers } from "#shared/directory/name-handlers";
 import { scheduleRetiredBuildings } from "#shared/directory/retired-buildings";
 import { domain } from "#shared/domain/domain";
@@ -13,8 +14,8 @@ import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
 import { onDangerFound } from "./handlers/on-danger-found.ts";
 import { onJob } from "./handlers/on-job.ts";
 import { onResident } from "./handlers/on-resident.ts";
-import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
+import { holdings } from "./holdings.ts";
 import { recalculateTickets } from "./hours/recalculate.ts";
 import { ensureIncidentIndexes } from "./incidents/incident.ts";
 import { ensureIndexes } from "./indexes.ts";
@@ -35,6 +36,8 @@ import { counters, TICKETS } from "./repository.ts";
 import { copyRetiredBuildings, onRetirement } from "./retired-buildings.ts";
 import { ensureTeamIndexes } from "./teams/team.ts";
 import { ticketTimers } from "./timer-jobs.ts";
+
+const onLeaving = createLeavingHandler(holdings);
 
 export default domain(tickets, {
   reads: TICKETS,
@@ -91,7 +94,8 @@ export default domain(tickets, {
     ...onAi,
     ...onDangerFound,
     ...onUserDeleted,
-    ...onRoleChanged,
+    "resident.unverified": onLeaving,
+    "user.role_changed": onLeaving,
     ...onResident,
     ...onRetirement,
     ...onJob,

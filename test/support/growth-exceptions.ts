@@ -223,6 +223,7 @@ export const UNANSWERED: readonly string[] = [
   "/connected-account",
   "/job-bills/{id}/debits",
   "/jobs/{id}/cancellation-preview",
+  "/leaving-preview",
   "/ops/billing/reconciliation",
   "/ops/replays/{id}/letters",
   "/transfers/{id}/suggestions",

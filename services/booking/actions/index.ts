@@ -5,3 +5,4 @@ export * from "../resources/actions/index.ts";
 export * from "../series/actions/index.ts";
 export * from "../waiting/actions/index.ts";
 export * from "./export-person.ts";
+export * from "./list-holdings.ts";

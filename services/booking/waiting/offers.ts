@@ -61,6 +61,10 @@ export async function releaseOfferedTime(
   if (deletedCount > 0) await offerFreedTime(tx, entry, `${entry._id}/${entry.version}`);
 }
 
+export const ACTIVE_ENTRIES = {
+  status: { $in: ["waiting" as const, "offered" as const] },
+};
+
 /**
  * Ends a user's active waiting-list entries, in one building or in all. It is called when the user moves out or is
  * deleted.
@@ -69,10 +73,7 @@ export async function endWaitingEntries(
   tx: Tx<"booking">,
   userFilter: { userId: string; buildingId?: string },
 ): Promise<void> {
-  const activeEntriesFilter = {
-    ...userFilter,
-    status: { $in: ["waiting" as const, "offered" as const] },
-  };
+  const activeEntriesFilter = { ...userFilter, ...ACTIVE_ENTRIES };
   for (const entry of await waitlist(tx).find(activeEntriesFilter).toArray()) {
     await saveWaitlistEntry(tx, markAsLeft(entry, tx.now));
     await releaseOfferedTime(tx, entry);

@@ -7,3 +7,4 @@ export * from "../posts/actions/index.ts";
 export * from "../texts/actions/index.ts";
 export * from "../writing-limits/actions/index.ts";
 export * from "./export-person.ts";
+export * from "./list-holdings.ts";

@@ -1,7 +1,8 @@
 /** Handlers that update the service's own copy of each person's residencies. */
 import type { HandlersOf } from "#backbone";
-import { leaveBuilding } from "../people/departure.ts";
-import { isMember, withResidency } from "../people/people.ts";
+import { createLeavingHandler } from "#shared/access/holdings";
+import { holdings } from "../people/holdings.ts";
+import { withResidency } from "../people/people.ts";
 import { changePerson } from "../repository.ts";
 
 export const onResident = {
@@ -22,18 +23,19 @@ export const onResident = {
     };
     await changePerson(tx, userId, (person) => withResidency(person, residency));
   },
-  "resident.unverified": async ({ payload }, tx) => {
-    const { residencyId, userId, buildingId, unitId, version } = payload;
-    const residency = {
-      residencyId,
-      buildingId,
-      unitId,
-      state: "ended" as const,
-      version,
-    };
-    const person = await changePerson(tx, userId, (storedPerson) =>
-      withResidency(storedPerson, residency),
-    );
-    if (!isMember(person, buildingId)) await leaveBuilding(tx, userId, buildingId);
+  "resident.unverified": {
+    async handle(event, tx, tools) {
+      const { residencyId, userId, buildingId, unitId, version } = event.payload;
+      const residency = {
+        residencyId,
+        buildingId,
+        unitId,
+        state: "ended" as const,
+        version,
+      };
+      await changePerson(tx, userId, (person) => withResidency(person, residency));
+      await createLeavingHandler(holdings).handle(event, tx, tools);
+    },
+    batch: false,
   },
 } satisfies HandlersOf<"community">;

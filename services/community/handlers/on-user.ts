@@ -1,9 +1,9 @@
 /** Handlers that update the service's own copy of each person's name and roles. */
 
 import type { HandlersOf } from "#backbone";
-import { withdrawScheduled } from "../notices/scheduled.ts";
-import { leaveBuilding } from "../people/departure.ts";
-import { isMember, withName, withRole } from "../people/people.ts";
+import { createLeavingHandler } from "#shared/access/holdings";
+import { holdings } from "../people/holdings.ts";
+import { withName, withRole } from "../people/people.ts";
 import { changePerson } from "../repository.ts";
 
 export const onUser = {
@@ -17,15 +17,13 @@ export const onUser = {
     if (displayName === undefined) return;
     await changePerson(tx, userId, (person) => withName(person, displayName, version));
   },
-  "user.role_changed": async ({ payload }, tx) => {
-    const { userId, role, buildingId, change, version } = payload;
-    const roleChange = { role, buildingId, granted: change === "granted", version };
-    const person = await changePerson(tx, userId, (storedPerson) =>
-      withRole(storedPerson, roleChange),
-    );
-    if (change === "revoked")
-      await withdrawScheduled(tx, person, buildingId, payload.actorId);
-    if (buildingId !== null && !isMember(person, buildingId))
-      await leaveBuilding(tx, userId, buildingId);
+  "user.role_changed": {
+    async handle(event, tx, tools) {
+      const { userId, role, buildingId, change, version } = event.payload;
+      const roleChange = { role, buildingId, granted: change === "granted", version };
+      await changePerson(tx, userId, (person) => withRole(person, roleChange));
+      await createLeavingHandler(holdings).handle(event, tx, tools);
+    },
+    batch: false,
   },
 } satisfies HandlersOf<"community">;

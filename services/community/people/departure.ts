@@ -22,7 +22,7 @@ import {
 type CommunityTx = Tx<"community">;
 
 /** Marks the person as having left their conversations in one building, or in all buildings if the filter is empty. */
-async function leaveConversations(
+export async function leaveConversations(
   tx: CommunityTx,
   userId: string,
   buildingFilter: { buildingId?: string },
@@ -38,12 +38,6 @@ async function leaveConversations(
     await conversations(tx).updateOne({ _id }, { $set: fields, $unset: { pair: "" } });
   }
 }
-
-export const leaveBuilding = (
-  tx: CommunityTx,
-  userId: string,
-  buildingId: string,
-): Promise<void> => leaveConversations(tx, userId, { buildingId }, false);
 
 /**
  * Deletes the files of a deleted account. A file that is still attached to a visible or hidden text is kept, but its

@@ -39,6 +39,8 @@ export const deputyEvents = {
   // The deputy's term has expired or was ended early. The loss of the manager role is published separately, as
   // `user.role_changed`.
   "deputy.ended": event(deputyEventFields),
+  // An upgrade has found a deputy who may have been removed from the building. If that is certain, the term has ended.
+  "deputy.questioned": event({ userId: Id, buildingId: Id, hasEnded: Type.Boolean() }),
 };
 
 export const deputyActions = {

@@ -18,6 +18,8 @@ export interface DeputyDoc extends ResourceDoc {
    * field is absent until the term begins.
    */
   granted?: string[];
+  /** Set if an upgrade has asked the managers whether they still want this deputy. */
+  isQuestioned?: true;
 }
 
 export const deputies = declareCollection<DeputyDoc>("deputies");

@@ -10,7 +10,7 @@ import { type DeputyDoc, deputies } from "./deputy.ts";
 
 const DEPUTY_TIMER = "deputy";
 /** The actor id for changes that no user makes, such as the expiry of a deputy's term. */
-const SYSTEM_ACTOR_ID = "system:iam";
+export const SYSTEM_ACTOR_ID = "system:iam";
 /**
  * Begins or ends the term of a deputy (a temporary manager) if its start or end time has come. If the term is not over,
  * also schedules a job for its start or, once it has begun, for its end.

@@ -1,6 +1,7 @@
 /** Keeps a copy of each user's residencies in the account, because they decide which buildings the user can access. */
 import type { HandlersOf, Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";
+import { endUntrustedTerms } from "../deputies/trust.ts";
 import { publishUpdated } from "../events.ts";
 import { type ResidencyCopy, withResidency } from "../model.ts";
 import { changeUser, users } from "../repository.ts";
@@ -46,14 +47,16 @@ export const onResident = {
     );
     if (payload.timeZone) await adoptTimeZone(tx, userId, payload.timeZone);
   },
-  "resident.unverified": async ({ payload }, tx, { deps }) => {
-    const { residencyId, userId, buildingId, unitId, version } = payload;
+  "resident.unverified": async ({ payload, timestamp }, tx, { deps }) => {
+    const { residencyId, userId, buildingId, unitId, version, actorId } = payload;
     await saveResidency(
       tx,
       userId,
       { residencyId, buildingId, unitId, relation: "", verified: false, version },
       deps,
     );
+    if (payload.reason === "revoked")
+      await endUntrustedTerms(tx, deps, { userId, buildingId, actorId }, timestamp);
   },
   /**
    * Copies the residency's relation (such as owner or tenant) and status. The event's dates are not copied, because

@@ -48,7 +48,7 @@ export function checkManages(actor: Actor, buildingId: string): void {
 
 type InvitedRole = Pick<StaffInvitationDoc, "role" | "buildingId">;
 
-const mayInvite = (
+export const mayInvite = (
   inviter: Pick<Actor, "roles">,
   { role, buildingId }: InvitedRole,
 ): boolean => (role === "manager" ? isAdmin(inviter) : isManagerOf(inviter, buildingId));

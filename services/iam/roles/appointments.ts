@@ -6,14 +6,16 @@ import type { Tx } from "#backbone";
 import type { Role } from "#shared/actor";
 import { loadRetiredIds } from "#shared/directory/retired-buildings";
 import type { IamDeps } from "../deps.ts";
+import { deputies } from "../deputies/deputy.ts";
 import {
   cancelRoleRevocation,
   endDeputies,
   endDeputiesOfFormerAdmin,
 } from "../deputies/terms.ts";
+import { endUntrustedTerms } from "../deputies/trust.ts";
 import { deleteInvitationsToUser } from "../invitations/staff-invitations.ts";
 import { isAdminGrant, type RoleChange, type UserDoc } from "../model.ts";
-import { checkAdminRemains } from "../repository.ts";
+import { checkAdminRemains, users } from "../repository.ts";
 import { changeRole } from "./change-role.ts";
 
 type Appointment = Omit<RoleChange, "to" | "until">;
@@ -57,12 +59,20 @@ export async function dismiss(
 ): Promise<boolean> {
   const { grant, actorId } = appointment;
   const { role, buildingId } = grant;
+  // Taking a deputy's role away ends the term only in that building, because the person loses no job.
+  const isJob =
+    role !== "manager" ||
+    !(await deputies(tx).findOne({ userId, granted: buildingId ?? "" }));
   const user = await changeRole(tx, deps, userId, { ...appointment, to: "revoked" });
   if (role === "manager" && buildingId !== null)
     await endDeputies(tx, deps, userId, buildingId, actorId);
   if (!user) return false;
+  if (isJob) await endUntrustedTerms(tx, deps, { userId, buildingId, actorId });
   // An administrator's invitation to become a manager is kept only while the user has another role in the building.
-  const isStaying = user.roles.some((other) => other.buildingId === buildingId);
+  const isStaying = await users(tx).findOne({
+    _id: userId,
+    "roles.buildingId": buildingId,
+  });
   await deleteInvitationsToUser(tx, userId, buildingId, [
     isStaying ? role : "manager",
     ...WORKER_ROLES,

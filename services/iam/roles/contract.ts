@@ -41,7 +41,7 @@ export const staffActions = {
   }),
   dismissStaff: action({
     summary:
-      "Dismiss staff or a provider from a building; their sessions end. An administrator dismisses a manager with `DELETE /users/{id}/roles/manager`",
+      "Dismiss staff or a provider from a building; their sessions and their terms as deputy end. An administrator dismisses a manager with `DELETE /users/{id}/roles/manager`",
     access: "manager",
     worksWhenRetired: true,
     params: { id: Id, userId: Id },

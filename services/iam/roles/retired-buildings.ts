@@ -1,7 +1,12 @@
-/** Ends the invitations to retired buildings, and the roles of their caretakers and tradespeople. Managers keep theirs. */
+/**
+ * Ends the invitations to retired buildings, their deputies' terms, and the roles of their caretakers and tradespeople.
+ * Managers keep theirs.
+ */
 import type { Tx } from "#backbone";
 import { defineRetiredBuildingsJob } from "#shared/directory/retired-buildings";
 import type { IamDeps } from "../deps.ts";
+import { deputies } from "../deputies/deputy.ts";
+import { endTermInBuildings } from "../deputies/terms.ts";
 import { staffInvitations } from "../invitations/staff-invitations.ts";
 import { users } from "../repository.ts";
 import { dismiss, WORKER_ROLES } from "./appointments.ts";
@@ -19,6 +24,10 @@ export async function closeBuildings(
     role: { $in: WORKER_ROLES },
   };
   await staffInvitations(tx).deleteMany({ buildingId: { $in: buildingIds } });
+  for (const term of await deputies(tx)
+    .find({ buildingIds: { $in: buildingIds } })
+    .toArray())
+    await endTermInBuildings(tx, deps, term, buildingIds, actorId);
   for (const user of await users(tx)
     .find({ roles: { $elemMatch: filter } })
     .toArray())

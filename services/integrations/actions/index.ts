@@ -4,3 +4,4 @@ export * from "./endpoints.ts";
 export * from "./export-person.ts";
 export * from "./failed.ts";
 export * from "./keys.ts";
+export * from "./list-holdings.ts";

@@ -13,6 +13,7 @@ export * from "./get-listing.ts";
 export * from "./get-provider.ts";
 export * from "./get-quote.ts";
 export * from "./is-provider.ts";
+export * from "./list-holdings.ts";
 export * from "./list-jobs.ts";
 export * from "./list-listings.ts";
 export * from "./list-payment-uses.ts";

@@ -87,6 +87,8 @@ export const SAMPLES: TemplateVariables = {
   },
   deputy_ended: { name: "Dora", buildings: "Lime House, Rose House" },
   claim_to_decide: { name: "Olga", unit: "B 2.01" },
+  household_to_decide: { building: "Rose House", unit: "A 2" },
+  access_checked: { building: "Rose House", name: "Carl Cedar", status: "term_doubtful" },
   invitations_lapsed: { building: "Rose House", units: "A 2, B 4" },
   partner_to_decide: { name: "Olga", unit: "B 2.01" },
   partner_decided: { status: "confirmed", name: "Pat" },

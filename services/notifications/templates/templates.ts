@@ -93,6 +93,9 @@ export interface TemplateVariables
   };
   deputy_ended: { name: string | null; buildings: string };
   claim_to_decide: { name?: string | null; unit?: string | null };
+  household_to_decide: { building: string; unit: string };
+  /** `status` says what an upgrade has found: `term_ended`, `term_doubtful` or `bookings_cancelled`. */
+  access_checked: { building: string; name: string | null; status: string };
   invitations_lapsed: { building: string; units: string | null };
   partner_to_decide: { name: string | null; unit: string };
   partner_decided: { status: string; name?: string | null };
@@ -262,6 +265,8 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   deputy_named: { topic: "residency", channels: CHANNELS },
   deputy_ended: { topic: "residency", channels: CHANNELS },
   claim_to_decide: { topic: "residency", channels: CHANNELS },
+  household_to_decide: { topic: "residency", channels: CHANNELS },
+  access_checked: { topic: "residency", channels: CHANNELS },
   invitations_lapsed: { topic: "residency", channels: CHANNELS },
   partner_to_decide: { topic: "residency", channels: CHANNELS },
   partner_decided: { topic: "residency", channels: CHANNELS },

@@ -45,9 +45,11 @@ export type SubjectType = keyof typeof READ_ACTIONS;
  * action that reads it, the access check tests for the manager role instead.
  */
 const MANAGER_TEMPLATES: readonly Template[] = [
+  "access_checked",
   "fees_blocked",
   "fees_charged",
   "fees_outdated",
+  "household_to_decide",
   "invitations_lapsed",
   "listing_to_review",
   "login_deleted",

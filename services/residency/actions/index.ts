@@ -2,6 +2,7 @@ export * from "../buildings/actions/index.ts";
 export * from "../codes/actions/index.ts";
 export * from "../contacts/actions/index.ts";
 export * from "../documents/actions/index.ts";
+export * from "../leaving/actions/index.ts";
 export * from "../partners/actions/index.ts";
 export * from "../residencies/actions/index.ts";
 export * from "../retirement/actions/index.ts";

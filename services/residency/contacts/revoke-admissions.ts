@@ -4,6 +4,7 @@
  * and the contacts keep their data. The other managers are told which units need new invitations.
  */
 import type { Tx } from "#backbone";
+import type { DbOrTx } from "#shared/mongo/collection";
 import { publishCodeRevoked, publishContactListUpdated } from "../events.ts";
 import { codes, contacts, units } from "../repository.ts";
 import { toLocalDay } from "../residencies/stay.ts";
@@ -13,12 +14,31 @@ type ResidencyTx = Tx<"residency">;
 
 const MAX_NAMED_UNITS = 20;
 
-export interface LostManagerRole {
+interface LostManagerRole {
   /** The user id of the former manager. */
   userId: string;
+  buildingId: string;
   actorId: string;
-  /** Returns those of the given buildings that the user no longer manages. */
-  filterNoLongerManaged(buildingIds: string[]): Promise<string[]>;
+}
+
+/** Returns the codes that these managers have created and that still work, each with its building. */
+export async function findUsableCodes(source: DbOrTx, userIds: string[], now: Date) {
+  const codeDocs = await codes(source)
+    .find({
+      createdBy: { $in: userIds },
+      revokedAt: null,
+      expiresAt: { $gt: now },
+      $expr: { $lt: ["$uses", "$maxUses"] },
+    })
+    .toArray();
+  const unitDocs = await units(source)
+    .find({ _id: { $in: codeDocs.map(({ unitId }) => unitId) } })
+    .toArray();
+  const buildingIds = new Map(unitDocs.map(({ _id, buildingId }) => [_id, buildingId]));
+  return codeDocs.map((code) => ({
+    ...code,
+    buildingId: buildingIds.get(code.unitId) ?? "",
+  }));
 }
 
 export async function revokeCodesAndInvitations(
@@ -32,89 +52,47 @@ export async function revokeCodesAndInvitations(
   const unitDocs = await units(tx)
     .find({ _id: { $in: unitIds } }, { sort: { nameKey: 1 } })
     .toArray();
-  for (const [buildingId, buildingUnits] of Map.groupBy(
-    unitDocs,
-    (unit) => unit.buildingId,
-  ))
+  if (unitDocs.length > 0)
     tx.publish("invitation.lapsed", {
-      buildingId,
+      buildingId: lostRole.buildingId,
       formerManagerId: lostRole.userId,
-      unitNames: buildingUnits.slice(0, MAX_NAMED_UNITS).map(({ name }) => name),
-      unitCount: buildingUnits.length,
+      unitNames: unitDocs.slice(0, MAX_NAMED_UNITS).map(({ name }) => name),
+      unitCount: unitDocs.length,
     });
 }
 
 /** @returns the ids of the units whose codes were revoked */
 async function revokeCodes(
   tx: ResidencyTx,
-  { userId, actorId, filterNoLongerManaged }: LostManagerRole,
+  { userId, buildingId, actorId }: LostManagerRole,
 ): Promise<string[]> {
-  const unitIds: string[] = [];
-  const usableCodes = await codes(tx)
-    .find({
-      createdBy: userId,
-      revokedAt: null,
-      expiresAt: { $gt: tx.now },
-      $expr: { $lt: ["$uses", "$maxUses"] },
-    })
-    .toArray();
-  const unitDocs = await units(tx)
-    .find({ _id: { $in: usableCodes.map(({ unitId }) => unitId) } })
-    .toArray();
-  for (const buildingId of await filterNoLongerManaged(
-    unitDocs.map((unit) => unit.buildingId),
-  )) {
-    const buildingUnitIds = new Set(
-      unitDocs.flatMap((unit) => (unit.buildingId === buildingId ? unit._id : [])),
-    );
-    const codesToRevoke = usableCodes.filter(({ unitId }) => buildingUnitIds.has(unitId));
-    await codes(tx).updateMany(
-      { _id: { $in: codesToRevoke.map(({ _id }) => _id) } },
-      { $set: { revokedAt: tx.now } },
-    );
-    for (const code of codesToRevoke) publishCodeRevoked(tx, code, buildingId, actorId);
-    unitIds.push(...buildingUnitIds);
-  }
-  return unitIds;
+  const codesToRevoke = (await findUsableCodes(tx, [userId], tx.now)).filter(
+    (code) => code.buildingId === buildingId,
+  );
+  await codes(tx).updateMany(
+    { _id: { $in: codesToRevoke.map(({ _id }) => _id) } },
+    { $set: { revokedAt: tx.now } },
+  );
+  for (const code of codesToRevoke) publishCodeRevoked(tx, code, buildingId, actorId);
+  return codesToRevoke.map(({ unitId }) => unitId);
 }
 
 /** @returns the ids of the units in which somebody has lost their way to join */
 async function revokeContactApprovals(
   tx: ResidencyTx,
-  { userId, actorId, filterNoLongerManaged }: LostManagerRole,
+  { userId, buildingId, actorId }: LostManagerRole,
 ): Promise<string[]> {
-  const unitIds: string[] = [];
-  const [approvedByUserFilter, invitedFilter] = [
-    { vouchedBy: userId },
-    { "invitation.sentBy": userId },
-  ];
-  const contactDocs = await contacts(tx)
-    .find(
-      { $or: [approvedByUserFilter, invitedFilter] },
-      { projection: { buildingId: 1 } },
-    )
-    .toArray();
-  for (const buildingId of await filterNoLongerManaged(
-    contactDocs.map((contact) => contact.buildingId),
-  )) {
-    const waitingFilter = {
-      ...buildNotJoinedFilter(buildingId, toLocalDay(tx.now, "UTC")),
-      email: { $ne: null },
-      $or: [invitedFilter, { ...approvedByUserFilter, invitation: { $exists: false } }],
-    };
-    unitIds.push(...(await contacts(tx).distinct("unitId", waitingFilter)));
-    await contacts(tx).updateMany(
-      { buildingId, ...approvedByUserFilter },
-      { $set: { vouchedBy: null } },
-    );
-    await contacts(tx).updateMany(
-      { buildingId, ...invitedFilter },
-      { $unset: { invitation: "" } },
-    );
-    const changedCount = contactDocs.filter(
-      (contact) => contact.buildingId === buildingId,
-    ).length;
-    publishContactListUpdated(tx, buildingId, actorId, { changed: changedCount });
-  }
+  const approved = { buildingId, vouchedBy: userId };
+  const invited = { buildingId, "invitation.sentBy": userId };
+  const changed = await contacts(tx).countDocuments({ $or: [approved, invited] });
+  if (changed === 0) return [];
+  const unitIds = await contacts(tx).distinct("unitId", {
+    ...buildNotJoinedFilter(buildingId, toLocalDay(tx.now, "UTC")),
+    email: { $ne: null },
+    $or: [invited, { ...approved, invitation: { $exists: false } }],
+  });
+  await contacts(tx).updateMany(approved, { $set: { vouchedBy: null } });
+  await contacts(tx).updateMany(invited, { $unset: { invitation: "" } });
+  publishContactListUpdated(tx, buildingId, actorId, { changed });
   return unitIds;
 }

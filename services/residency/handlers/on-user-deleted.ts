@@ -1,6 +1,7 @@
 import type { HandlersOf } from "#backbone";
 import { eraseOrAwaitName } from "../contacts/erase-login.ts";
 import { revokeCodesAndInvitations } from "../contacts/revoke-admissions.ts";
+import { holdings } from "../leaving/holdings.ts";
 import { ACCOUNT_DELETED } from "../model.ts";
 import { codes, residencies } from "../repository.ts";
 
@@ -11,11 +12,11 @@ export const onUserDeleted = {
       { userId, reason: { $ne: ACCOUNT_DELETED } },
       { $set: { reason: null } },
     );
-    await revokeCodesAndInvitations(tx, {
-      userId,
-      actorId: userId,
-      filterNoLongerManaged: async (buildingIds) => [...new Set(buildingIds)],
-    });
+    for (const { list } of holdings) {
+      const items = await list(tx, [userId], tx.now);
+      for (const buildingId of new Set(items.map((item) => item.buildingId)))
+        await revokeCodesAndInvitations(tx, { userId, buildingId, actorId: userId });
+    }
     await codes(tx).updateMany({ createdBy: userId }, { $unset: { createdBy: "" } });
     await eraseOrAwaitName(tx, userId);
   },

@@ -9,6 +9,7 @@ import {
   StayBegunError,
 } from "../errors.ts";
 import { publishStayUpdated } from "../events.ts";
+import { askAboutHousehold } from "../leaving/household.ts";
 import {
   getConfirmedFirstDay,
   listNextStatuses,
@@ -68,12 +69,18 @@ export async function applyLastDay(
     : changeStay(tx, residency, { to: lastDay }, actorId);
 }
 
-export const setLastDay = (caller: Caller, id: string, lastDay: string) =>
+export const setLastDay = (
+  caller: Caller,
+  id: string,
+  lastDay: string,
+  answeredFor?: string[],
+) =>
   caller.store.inTransaction(async (tx) => {
     const residency = await loadForDecision(tx, id, caller, "manager or resident");
     const nextStatuses = listNextStatuses(residency.status);
     if (!nextStatuses.includes("ended"))
       throw new IllegalResidencyStepError(residency.status, "ended", nextStatuses);
+    await askAboutHousehold(tx, residency, caller.actor, answeredFor);
     return loadResidencyView(
       tx,
       await applyLastDay(tx, residency, lastDay, caller.actor.userId),
@@ -93,6 +100,7 @@ export async function updateStay(
   return caller.store.inTransaction(async (tx) => {
     const residency = await loadForDecision(tx, id, caller, "manager");
     const actorId = caller.actor.userId;
+    if (changes.to && !residency.to) await askAboutHousehold(tx, residency, caller.actor);
     return loadResidencyView(
       tx,
       ENDED_STATUSES.includes(residency.status)

@@ -8,7 +8,7 @@ import { described, Id, line, nullable, oneOf, Time } from "#shared/fields";
 import { UnitFiguresSchema } from "#shared/unit-figures";
 import { FirstDay, LastDay, RelationSchema, UnitLastDay } from "../schemas.ts";
 
-const PersonSchema = Type.Object({
+export const PersonSchema = Type.Object({
   status: described(
     oneOf("listed", "invited", "upcoming", "joined", "left"),
     "The person's progress in joining the unit. `listed` and `invited` people are on the contact list, but have not joined with an account. `upcoming` means that the person has joined, but their first day is in the future. `left` means that a contact's last day has passed.",

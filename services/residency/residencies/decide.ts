@@ -8,6 +8,7 @@ import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { loadResidencyView } from "../buildings/place-names.ts";
 import { publishResidencyClosed } from "../events.ts";
+import { askAboutHousehold, endPartnerInvitations } from "../leaving/household.ts";
 import {
   canSeeResidency,
   changeStatus,
@@ -95,6 +96,7 @@ export interface CloseRequest {
   id: string;
   to: "rejected" | "revoked" | "ended";
   reason?: string;
+  answeredFor?: string[];
 }
 
 /**
@@ -102,7 +104,10 @@ export interface CloseRequest {
  * residency.
  * @throws NotFoundError, ForbiddenError, VersionMismatchError, IllegalResidencyStepError
  */
-export const closeResidency = (caller: Caller, { id, to, reason }: CloseRequest) =>
+export const closeResidency = (
+  caller: Caller,
+  { id, to, reason, answeredFor }: CloseRequest,
+) =>
   caller.store.inTransaction(async (tx) => {
     const residency = await loadForDecision(
       tx,
@@ -110,6 +115,7 @@ export const closeResidency = (caller: Caller, { id, to, reason }: CloseRequest)
       caller,
       to === "ended" ? "manager or resident" : "manager",
     );
+    await askAboutHousehold(tx, residency, caller.actor, answeredFor);
     const actorId = caller.actor.userId;
     const decision = { actorId, ...(reason !== undefined && { reason }) };
     // If a manager ends somebody's pending request to join, it is stored as rejected, because the user is notified of a
@@ -132,6 +138,7 @@ export async function closeNow(
   await saveResidency(tx, closedResidency, residency);
   // Deletes the user's contact in this unit, because it would otherwise let the user join again at once.
   if (to !== "rejected") await deleteLinkedContacts(tx, closedResidency);
+  if (to === "revoked") await endPartnerInvitations(tx, closedResidency);
   await publishResidencyClosed(tx, closedResidency, to);
   return closedResidency;
 }

@@ -16,7 +16,7 @@ const Affected = Type.Object({
     "The number of people who will be removed from the contact list, apart from the residents.",
   ),
 });
-const Preview = Type.Object({
+export const Preview = Type.Object({
   affected: Affected,
   openTickets: count(
     "The number of open tickets. They stay with the staff, although their reporters lose access.",

@@ -6,8 +6,14 @@ import { byId, described, Id, nullable, oneOf } from "#shared/fields";
 const SaleQuestionSchema = Type.Object({
   id: Id,
   kind: described(
-    oneOf("unconfirmed", "shared_details", "later_owner", "earlier_family"),
-    "`unconfirmed`: a contact got another name and a later first day, and nobody has said whether that was a sale. `shared_details`: a contact has the previous person's e-mail address or phone number. `later_owner`: an owner has no last day, although another owner came later. `earlier_family`: a family member has no last day, although all owners and tenants came later.",
+    oneOf(
+      "unconfirmed",
+      "shared_details",
+      "later_owner",
+      "earlier_family",
+      "left_behind",
+    ),
+    "`unconfirmed`: a contact got another name and a later first day, and nobody has said whether that was a sale. `shared_details`: a contact has the previous person's e-mail address or phone number. `later_owner`: an owner has no last day, although another owner came later. `earlier_family`: a family member has no last day, although all owners and tenants came later. `left_behind`: a family member has no last day, although the resident to whom they belong leaves or has left.",
   ),
   unitId: Id,
   unitName: Type.String(),

@@ -5,11 +5,14 @@ import type { Call, Tx } from "#backbone";
 import type { ResultOf } from "#shared/contract";
 import { type ContactDoc, getRecordId } from "../contacts/contacts.ts";
 import { listInheritedDetails } from "../contacts/correct-contact.ts";
+import { hasEntryId } from "../leaving/household.ts";
+import type { UnitDoc } from "../model.ts";
 import { contacts, findBuilding, residencies, units } from "../repository.ts";
 import { loadAccounts } from "../residencies/claimants.ts";
 import { mergeOccupants } from "../residencies/occupants.ts";
 import { toLocalDay } from "../residencies/stay.ts";
 import { JOINED_STATUS_FILTER } from "../residencies/view-person.ts";
+import { mergePeople, type Occupant } from "../spreadsheets/export-rows.ts";
 
 type Question = ResultOf<"residency.listSaleQuestions">["items"][number];
 type Draft = Omit<Question, "unitName">;
@@ -109,24 +112,61 @@ function askAboutFamily(people: readonly Person[], today: string): Draft[] {
     .map((member) => askAboutPair("earlier_family", member, holder));
 }
 
+/** Asks about the people whom a resident has left behind, until they get a last day, or the move-out is undone. */
+function askAboutLeftBehind(
+  { _id: unitId, leftBehind = [] }: UnitDoc,
+  occupants: readonly Occupant[],
+  accounts: ReadonlyMap<string, { displayName: string }>,
+): Draft[] {
+  const staying = occupants.filter(({ row }) => !row.to);
+  return leftBehind.flatMap(({ entryId, leaverId }) => {
+    const member = staying.find((occupant) => hasEntryId(occupant, entryId));
+    if (!member || staying.some(({ residency }) => residency?.userId === leaverId))
+      return [];
+    return {
+      id: deriveQuestionId("left_behind", `${entryId}/${leaverId}`),
+      kind: "left_behind",
+      unitId,
+      name: member.row.name ?? member.row.email ?? "",
+      formerName: accounts.get(leaverId)?.displayName ?? "",
+      contactId: null,
+      hasJoined: false,
+    };
+  });
+}
+
 /** Returns the building's questions that no manager has dismissed. */
 export async function findSaleQuestions(
   { db, call, now }: { db: Db; call: Call; now: Date },
   buildingId: string,
 ): Promise<Question[]> {
-  const [{ timeZone }, contactDocs, residents] = await Promise.all([
+  const [{ timeZone }, contactDocs, residents, leftUnits] = await Promise.all([
     findBuilding(db, buildingId),
     contacts(db).find({ buildingId }).toArray(),
     residencies(db).find({ buildingId, status: JOINED_STATUS_FILTER }).toArray(),
+    units(db)
+      .find({ buildingId, leftBehind: { $exists: true } })
+      .toArray(),
   ]);
-  const accounts = await loadAccounts(
-    call,
-    residents.map(({ userId }) => userId),
-  );
+  const accounts = await loadAccounts(call, [
+    ...residents.map(({ userId }) => userId),
+    ...leftUnits.flatMap(({ leftBehind = [] }) =>
+      leftBehind.map(({ leaverId }) => leaverId),
+    ),
+  ]);
   const { people } = mergeOccupants(residents, contactDocs, accounts);
   const today = toLocalDay(now, timeZone);
   const drafts = [
     ...contactDocs.flatMap(askAboutPredecessor),
+    ...leftUnits.flatMap((unit) => {
+      const isInUnit = ({ unitId }: { unitId: string }) => unitId === unit._id;
+      const occupants = mergePeople(
+        contactDocs.filter(isInUnit),
+        residents.filter(isInUnit),
+        accounts,
+      );
+      return askAboutLeftBehind(unit, occupants, accounts);
+    }),
     ...[...Map.groupBy(people, ({ unitId }) => unitId).values()].flatMap((unitPeople) => [
       ...askAboutOwners(unitPeople, today),
       ...askAboutFamily(unitPeople, today),

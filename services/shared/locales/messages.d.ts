@@ -282,6 +282,10 @@ export type Messages = {
     "title": (values: { number: string | number; title: string | number }) => string;
     "body": (values: { danger: string | number; hasPlace: string | boolean; place: string | number }) => string;
   };
+  "notifications/access_checked": {
+    "title": (values: { building: string | number }) => string;
+    "body": (values: { hasName: string | boolean; name: string | number; status: string | boolean }) => string;
+  };
   "notifications/deputy_ended": {
     "title": (values: { buildings: string | number }) => string;
     "body": (values: { hasName: string | boolean; name: string | number }) => string;
@@ -328,6 +332,10 @@ export type Messages = {
   "notifications/incident_resolved": {
     "title": (values: { title: string | number }) => string;
     "body": (values: { text: string | number }) => string;
+  };
+  "notifications/household_to_decide": {
+    "title": (values: { unit: string | number; building: string | number }) => string;
+    "body": (values: { unit: string | number }) => string;
   };
   "notifications/invitation": {
     "title": (values: { building: string | number; unit: string | number }) => string;
@@ -613,6 +621,7 @@ export type Messages = {
     "noCheckIn": string;
     "endedBeforeStart": string;
     "residencyEnded": string;
+    "roleEnded": string;
     "timeDoesNotExist": string;
     "accountDeleted": string;
     "customerMovedOut": string;

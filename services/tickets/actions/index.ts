@@ -18,6 +18,7 @@ export * from "./get-visit.ts";
 export * from "./list-attachments.ts";
 export * from "./list-comments.ts";
 export * from "./list-history.ts";
+export * from "./list-holdings.ts";
 export * from "./list-photos.ts";
 export * from "./open-file.ts";
 export * from "./rate.ts";

@@ -23,6 +23,7 @@ const tickets = await setUpService(schema, {
     "residency.placeNames": { names: [] },
     "iam.displayNames": { names: [] },
     "iam.hasRole": { allowed: true },
+    "iam.rolesOf": { roles: [] },
     // The provider's name is the job's id, so that a test can see whose visit is shown.
     "marketplace.visitOf": ({ id }) => ({
       name: id,

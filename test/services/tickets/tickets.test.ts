@@ -149,7 +149,8 @@ it("unassigns a ticket when its assignee loses the staff role", async () => {
   tickets.answers["iam.hasRole"] = { allowed: true };
   await tickets.as(manager)("tickets.assign", { id: ticketId, assigneeId: userId });
 
-  tickets.answers["iam.hasRole"] = { allowed: false };
+  tickets.answers["iam.rolesOf"] = { roles: [] };
+  tickets.answers["residency.homes"] = { unitIds: [] };
   await tickets.deliver("user.role_changed", {
     userId,
     role: "staff",

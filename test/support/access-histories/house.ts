@@ -1,32 +1,44 @@
 /**
  * The building of one access history, and its people. The manager's spreadsheet lists the tenant Tom and the owner Paula
  * in flat A, and the owner Sam in flat B. Paula is listed without an address. Bea may buy B. Nia lives in C and stays.
- * Cat is a caretaker, and Max and Mia are managers.
+ * Pat is Tom's partner, and Uwe may get D or E. Cat is a caretaker, and Max and Mia are managers.
  */
 import { DAY_MS } from "#backbone/basics";
 import type { Body } from "#harness/product";
 import { openProduct } from "../fixtures/product.ts";
 import type { Defer } from "../fixtures/set-up.ts";
 
-export async function openOffice(defer: Defer) {
+const SERVICES = [
+  "tickets",
+  "ops",
+  "billing",
+  "booking",
+  "community",
+  "search",
+  "stream",
+];
+
+export async function openOffice(defer: Defer, services = SERVICES) {
   const product = await openProduct(
     defer,
     { RATE_LIMIT_PER_MINUTE: 0, RATE_LIMIT_AUTH_PER_MINUTE: 0 },
-    {
-      services: ["tickets", "ops", "billing", "booking", "community", "search", "stream"],
-    },
+    { services },
   );
   const { rest } = product;
+  const requests: string[] = [];
 
   /** Sends a request, and logs in again if a change of roles or the moved clock has ended the session. */
   async function attempt(who, method: string, path: string, body?, headers?) {
     const send = () => rest.as(who).call(method, path, body, headers);
-    const response = await send();
+    let response = await send();
     if (response.status >= 500)
       throw new Error(`${path}: ${JSON.stringify(response.body)}`);
-    if (response.status !== 401) return response;
-    await rest.renew(who);
-    return send();
+    if (response.status === 401) {
+      await rest.renew(who);
+      response = await send();
+    }
+    if (response.status < 300) requests.push(`${method} ${path}`);
+    return response;
   }
   async function call(who, method: string, path: string, ...more): Promise<Body> {
     const { status, body } = await attempt(who, method, path, ...more);
@@ -35,7 +47,7 @@ export async function openOffice(defer: Defer) {
   }
   const getDay = (days: number) =>
     new Date(product.clock().getTime() + days * DAY_MS).toISOString().slice(0, 10);
-  return { ...product, attempt, call, getDay };
+  return { ...product, attempt, call, getDay, requests };
 }
 
 export async function buildHouse(office, run: number) {
@@ -52,6 +64,8 @@ export async function buildHouse(office, run: number) {
     paula: { flat: "A" },
     sam: { flat: "B" },
     bea: {},
+    pat: {},
+    uwe: {},
     nia: { flat: "C" },
     cat: { role: "staff" },
     mia: { role: "manager" },
@@ -80,6 +94,13 @@ export async function buildHouse(office, run: number) {
       { "content-type": "text/csv" },
     );
   await importFile(rows);
+  for (const name of ["D", "E"]) await call(cast.max, "POST", `${path}/units`, { name });
+  const { id: roomId } = await call(cast.max, "POST", `${path}/resources`, {
+    name: "Workshop",
+    kind: "room",
+    unit: "hour",
+    openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "08:00", to: "20:00" }],
+  });
   const { items } = await call(cast.max, "GET", `${path}/units`);
   const flats = Object.fromEntries(items.map((unit) => [unit.name, unit.id]));
 
@@ -94,5 +115,16 @@ export async function buildHouse(office, run: number) {
           (entry.userId === userId || entry.name?.toLowerCase().startsWith(name)),
       );
   }
-  return { ...office, id, path, cast, flats, rows, importFile, findEntry };
+  return {
+    ...office,
+    id,
+    path,
+    cast,
+    flats,
+    rows,
+    importFile,
+    findEntry,
+    roomId,
+    bookingCount: 0,
+  };
 }

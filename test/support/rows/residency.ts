@@ -134,6 +134,10 @@ export const residencyRows: Record<string, Row> = {
     gets: MANAGER,
     asks: (house) => ({ ...building(house), unitIds: [house.unitId] }),
   },
+  "residency.previewLeaving": {
+    gets: { ok: ["managerA", "admin"], others: 404 },
+    asks: ({ buildingId }) => ({ way: "building_retirement", id: buildingId }),
+  },
   "residency.previewUnitRetirement": { gets: MANAGER, asks: idOf(unit) },
   "residency.retireUnit": { gets: MANAGER, asks: idOf(unit) },
   "residency.restoreUnit": {

@@ -1,6 +1,7 @@
 /** Tests how people get into a building through the portal: imported lists, invitations and claims. */
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
+import { DAY_MS } from "#backbone/basics";
 import { waitFor } from "#harness/waits";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
@@ -170,7 +171,10 @@ describeInChromium("adding people to a building", () => {
       rest.as(await rest.newPerson(admin, "Mia")).post("/residencies", { code }),
     );
     await post(`/units/${first.id}/contacts`, { name: "Kim Kid", relation: "family" });
-    await post(`/units/${first.id}/contacts`, { name: "Tom Tenant", from: "2023-01-01" });
+    const tom = await post(`/units/${first.id}/contacts`, {
+      name: "Tom Tenant",
+      from: "2023-01-01",
+    });
     const office = await logIn(manager, `/app/people/${buildingId}/${first.id}`, {
       viewport: DESK,
     });
@@ -185,6 +189,8 @@ describeInChromium("adding people to a building", () => {
     expect((await findFlats("M 2"))[0].people).toEqual([]);
     await button(dialog, "Close").click();
 
+    // Without a tenant, the family belongs to the owner.
+    await rest.as(manager).delete(`/contacts/${tom.id}`);
     await button(row(office, "Mia"), "Move to another flat").click();
     await dialog.getByLabel("New flat").selectOption("M 2");
     await dialog.getByLabel("Day of the move").fill("2024-01-01");
@@ -237,6 +243,57 @@ describeInChromium("adding people to a building", () => {
     await look(office, "sale-questions");
     await button(office, "Both are owners").click();
     await office.getByText("may have changed hands").waitFor({ state: "detached" });
+  });
+
+  it("a manager sees what ends before removing a caretaker who is a deputy, and before taking a resident's access away", async () => {
+    const post = async (path, body, who = manager) =>
+      (await rest.as(who).post(path, body)).body;
+    const flat = await post(`${building}/units`, { name: "R 1" });
+    const rita = await rest.newPerson(admin, "Rita");
+    const { code } = await post(`/units/${flat.id}/codes`, {});
+    const { id } = await post("/residencies", { code }, rita);
+    await post(`/units/${flat.id}/contacts`, {
+      name: "Paul Partner",
+      relation: "family",
+    });
+    await rest.settled();
+    const resource = await post(`${building}/resources`, {
+      name: "Workshop",
+      kind: "room",
+      unit: "hour",
+      openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "08:00", to: "20:00" }],
+    });
+    const day = new Date(Date.now() + 5 * DAY_MS).toISOString().slice(0, 10);
+    const hour = { resourceId: resource.id, from: `${day}T10:00`, to: `${day}T11:00` };
+    await post("/bookings", hour, rita);
+    await rest.as(manager).call("PUT", `${building}/staff/${rita.id}`, { role: "staff" });
+    const term = { userId: rita.id, buildingIds: [buildingId], to: `${day}T12:00:00Z` };
+    await post("/deputies", term);
+
+    const office = await logIn(manager, "/app/people/staff", { viewport: DESK });
+    const dialog = office.getByRole("dialog");
+    await button(row(office, "Caretaker").filter({ hasText: "Rita" }), "Remove").click();
+    await dialog.getByText("Times as deputy: 1").waitFor();
+    await dialog.getByText("This stays").waitFor();
+    await look(office, "remove-deputy-caretaker");
+    await button(dialog, "Remove").click();
+    await office.getByText("Name a deputy before you go").waitFor();
+
+    await post("/deputies", term);
+    await office.setViewportSize({ width: 390, height: 664 });
+    await office.goto(`${rest.url}/app/residencies/${id}`);
+    await button(office, "Record a move-out").click();
+    await dialog.getByLabel("No, stays a deputy").waitFor();
+    await look(office, "move-out-deputy");
+    await button(dialog, "Close").click();
+    await button(office, "Take access away").click();
+    await dialog.getByLabel("Reason").fill("Not in the lease.");
+    await dialog.getByText("Bookings: 1").waitFor();
+    await dialog.getByRole("group", { name: "Paul Partner" }).getByLabel("Yes").check();
+    await look(office, "take-access-away");
+    await button(dialog, "Take access away").click();
+    await office.getByText("Access taken away").waitFor();
+    expect((await findFlats("R 1"))[0].people).toEqual([]);
   });
 
   it("a user whose request to join a flat is rejected sees the reason", async () => {

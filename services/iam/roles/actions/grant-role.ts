@@ -17,7 +17,15 @@ export const grantRole = implement(
       const user = await users(tx).findOne({ _id: params.id });
       if (!user) throw new NotFoundError("The user");
       checkVersion(user, ifMatch);
-      const appointment = { grant, actorId: actor.userId, endsSessions: true } as const;
+      // A further building gives a session no new kind of power, so the user stays logged in.
+      const isFurtherBuilding = user.roles.some(
+        ({ role, buildingId }) => role === grant.role && buildingId !== grant.buildingId,
+      );
+      const appointment = {
+        grant,
+        actorId: actor.userId,
+        ...(!isFurtherBuilding && { endsSessions: true as const }),
+      };
       return viewUser((await appoint(tx, deps, user._id, appointment)) ?? user);
     });
   },

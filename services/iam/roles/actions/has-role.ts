@@ -14,3 +14,7 @@ export const hasRole = implement("iam.hasRole", async ({ params, store }) => {
     allowed: user !== null && holds(toActor(user, ""), params.buildingId, params.roles),
   };
 });
+
+export const rolesOf = implement("iam.rolesOf", async ({ params, store }) => ({
+  roles: (await findUser(store.db, params.userId))?.roles ?? null,
+}));

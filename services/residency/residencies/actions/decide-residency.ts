@@ -14,8 +14,8 @@ export const revokeResidency = implement("residency.revokeResidency", (context) 
   closeResidency(context, { ...context.params, to: "revoked" }),
 );
 export const endResidency = implement("residency.endResidency", async (context) => {
-  const { id, on: lastDay } = context.params;
+  const { on: lastDay, ...request } = context.params;
   return lastDay === undefined
-    ? closeResidency(context, { id, to: "ended" })
-    : setLastDay(context, id, lastDay);
+    ? closeResidency(context, { ...request, to: "ended" })
+    : setLastDay(context, request.id, lastDay, request.answeredFor);
 });

@@ -1,0 +1,8 @@
+import { createHoldingsLister } from "#shared/access/holdings";
+import { implement } from "#shared/domain/implement";
+import { holdings } from "../holdings.ts";
+
+export const listHoldings = implement(
+  "marketplace.listHoldings",
+  createHoldingsLister(holdings),
+);

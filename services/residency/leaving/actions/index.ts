@@ -1,0 +1,2 @@
+export * from "./preview-leaving.ts";
+export * from "./revoked-at.ts";
