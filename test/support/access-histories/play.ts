@@ -1,5 +1,5 @@
 /**
- * Plays seeded random histories of codes, imports, sales, leaving staff and removed buildings through the REST API. Their
+ * Plays seeded random histories of all that grants or ends access to a building, through the REST API. Their
  * law: nobody whose reason has ended gets in again by something older, or reads or is sent what is written later.
  */
 import { it } from "@jest/globals";
@@ -9,33 +9,39 @@ import { EventStreamClient } from "#harness/listener";
 import { setUp } from "../fixtures/set-up.ts";
 import { law, same } from "../ticket-histories/step-laws.ts";
 import { buildHouse, openOffice } from "./house.ts";
+import { EVERY_ROUTE, listUnplayedRoutes } from "./routes.ts";
 import { join, offerSteps, report, writeEverywhere } from "./steps.ts";
 
-const STEPS = 14;
+const STEPS = 20;
 
 /** Declares one test for each history. `ACCESS_SEED` and `ACCESS_RUNS` replace the arguments. */
 export async function testHistories(defaultSeed: number, defaultRuns: number) {
   const seed = Number(process.env.ACCESS_SEED ?? defaultSeed);
   const runs = Number(process.env.ACCESS_RUNS ?? defaultRuns);
   const office = await setUp(openOffice);
+  async function playHistory(run: number, script?: string[]): Promise<void> {
+    const history = await begin(await buildHouse(office, run), seed * 100_003 + run);
+    try {
+      await play(history, script);
+    } catch (error) {
+      throw new Error(`${error.message}\n${history.log.join("\n")}`, { cause: error });
+    } finally {
+      for (const { streams } of Object.values(history.house.cast))
+        for (const stream of streams) stream.close();
+    }
+  }
+  it("nobody who has left gets in or reads on in a history with every route that grants or ends access", async () => {
+    await playHistory(runs, EVERY_ROUTE);
+    same("every such route is in the history", listUnplayedRoutes(office.requests), []);
+  });
   it.each(Array.from({ length: runs }, (_, run) => run))(
     `with seed ${seed}, nobody who has left gets in or reads on in history %i`,
-    async (run) => {
-      const history = await begin(await buildHouse(office, run), seed * 100_003 + run);
-      try {
-        await play(history);
-      } catch (error) {
-        throw new Error(`${error.message}\n${history.log.join("\n")}`, { cause: error });
-      } finally {
-        for (const { streams } of Object.values(history.house.cast))
-          for (const stream of streams) stream.close();
-      }
-    },
+    (run) => playHistory(run),
   );
 }
 
 async function begin(house, seed: number) {
-  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 3_000 });
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 10_000 });
   const random = () => numbers.pop() / 2 ** 31;
   const pick = (items) => items[Math.floor(random() * items.length)];
   const newWord = () =>
@@ -43,27 +49,44 @@ async function begin(house, seed: number) {
   return { house, random, pick, newWord, log: [], tickets: [] };
 }
 
-async function takeStep(history): Promise<void> {
+/** Chooses the step with this text, or else a random one. */
+function chooseStep(history, wantedText?: string) {
+  // Each offer picks its people at random, so the wanted step may need several.
+  for (let tries = 0; wantedText; tries++) {
+    law(`the step "${wantedText}" is possible`, tries < 100);
+    const step = offerSteps(history).find(
+      ([weight, text]) => weight && text === wantedText,
+    );
+    if (step) return step;
+  }
   const offers = offerSteps(history).filter(([weight]) => weight);
   let left = history.random() * offers.reduce((sum, [weight]) => sum + weight, 0);
-  const [, text, run] = offers.find(([weight]) => {
+  return offers.find(([weight]) => {
     left -= weight;
     return left < 0;
   });
+}
+
+async function takeStep(history, wantedText?: string): Promise<void> {
+  const [, text, run] = chooseStep(history, wantedText);
   history.log.push(text);
   await run();
   await history.house.rest.settled();
 }
 
-async function play(history): Promise<void> {
+async function play(history, script?: string[]): Promise<void> {
   const { house } = history;
   const { admin, call, cast, clock, rest } = house;
   const everybody = Object.values(cast);
   const listLeavers = () => everybody.filter(({ hasLeft }) => hasLeft);
   await join(house, cast.nia);
-  while (history.log.length < STEPS || history.isRetired) {
+  while (history.log.length < (script?.length ?? STEPS) || history.isRetired) {
     for (const who of everybody) await keepListening(house, who);
-    await takeStep(history);
+    await takeStep(history, script?.[history.log.length]);
+    for (const who of everybody.filter(({ bookingId }) => bookingId)) {
+      const { status } = await call(who, "GET", `/bookings/${who.bookingId}`);
+      same(`${who.name} keeps the booking`, status, "confirmed");
+    }
     for (const who of listLeavers()) await checkKeptOut(history, who);
   }
   for (const who of everybody) await keepListening(house, who);
@@ -113,10 +136,12 @@ async function checkKeptOut({ house, pick }, who): Promise<void> {
   await rest.settled();
   const { roles } = await call(who, "GET", "/users/me");
   same(
-    `${who.name} has neither a residency nor a role`,
+    `${who.name} has no residency, role, term or booking`,
     [
       ...(await listResidencies()).filter(({ status }) => status !== "pending"),
       ...roles.filter(({ buildingId }) => buildingId === house.id),
+      ...(await call(who, "GET", "/deputies")).items,
+      ...(await call(who, "GET", "/bookings?status=confirmed")).items,
     ],
     [],
   );

@@ -1,14 +1,8 @@
-/**
- * The steps of access histories. A person has a reason for access while they have a `flat` or a `role`, and `isIn` once
- * they have joined the flat.
- */
+/** The steps of access histories. A person `isIn` once they have joined their flat. */
 import { DAY_MS } from "#backbone/basics";
-
-const hasReason = (who): boolean => Boolean(who.flat || who.role);
-
-function endReason(who): void {
-  Object.assign(who, { flat: undefined, role: undefined, isIn: false, hasLeft: true });
-}
+import { offerCorrections, offerPartnerSteps, offerUweSteps } from "./household-steps.ts";
+import { endReasons, giveFlat, hasReason } from "./reasons.ts";
+import { offerStaffSteps } from "./staff-steps.ts";
 
 /** Lets a person with a reason join their flat. The manager confirms a claim. */
 export async function join(house, who): Promise<void> {
@@ -38,13 +32,10 @@ export function offerSteps(history) {
           await call(admin, "POST", `${path}/restore`, {});
           await house.importFile(house.rows);
           history.isRetired = false;
-          for (const who of everybody.filter(({ lastFlat }) => lastFlat))
-            Object.assign(who, {
-              flat: who.lastFlat,
-              lastFlat: undefined,
-              hasLeft: false,
-              secrets: [],
-            });
+          for (const who of everybody.filter(({ lastFlat }) => lastFlat)) {
+            giveFlat(who, who.lastFlat);
+            who.lastFlat = undefined;
+          }
           await join(house, cast.nia);
         },
       ],
@@ -56,13 +47,32 @@ export function offerSteps(history) {
     [0.7, "a day passes", () => house.clock.advance(DAY_MS)],
     ...offerKeys(history),
     ...offerEnds(history),
+    ...offerStaffSteps(history),
+    ...offerPartnerSteps(history, (who) => handOutContactInvitation(house, who)),
+    ...offerCorrections(history),
+    ...offerUweSteps(history),
     ...offerWritings(history),
   ];
 }
 
+async function handOutInvitation({ attempt, broker, rest }, who, id: string) {
+  await rest.settled();
+  const { token } = await broker.call("iam.invitationToken", { id });
+  who.accept = () => attempt(who, "POST", "/auth/accept-invitation", { token });
+  who.keys.push(who.accept);
+  who.isInvited = true;
+}
+
+async function handOutContactInvitation(house, who) {
+  const contacts = house.broker.backbone.database("residency").collection("contacts");
+  const { contactId } = await house.findEntry(who);
+  const { invitation } = await contacts.findOne({ id: contactId });
+  if (invitation) await handOutInvitation(house, who, invitation.id);
+}
+
 /** Offers the steps that put a code or an invitation into somebody's hands. */
 function offerKeys({ house, pick }) {
-  const { attempt, broker, call, cast, flats, path, rest } = house;
+  const { attempt, call, cast, flats, path } = house;
   const everybody = Object.values(cast);
   const manager = pick(everybody.filter(({ role }) => role === "manager"));
   const flat = pick(["A", "B"]);
@@ -77,11 +87,6 @@ function offerKeys({ house, pick }) {
     for (const who of holders)
       who.keys.push(() => attempt(who, "POST", "/residencies", { code }));
   };
-  async function handOutInvitation(who, id: string) {
-    await rest.settled();
-    const { token } = await broker.call("iam.invitationToken", { id });
-    who.keys.push(() => attempt(who, "POST", "/auth/accept-invitation", { token }));
-  }
   // A manager who stays can always give access, so only Mia keeps what she prints.
   const printer = manager === cast.mia ? [manager] : [];
   return [
@@ -107,10 +112,34 @@ function offerKeys({ house, pick }) {
       async () => {
         const { contactId } = await house.findEntry(listed);
         await call(manager, "POST", `/contacts/${contactId}/invite`, {});
-        const contacts = broker.backbone.database("residency").collection("contacts");
-        const { invitation } = await contacts.findOne({ id: contactId });
-        listed.isInvited = true;
-        await handOutInvitation(listed, invitation.id);
+        await handOutContactInvitation(house, listed);
+      },
+    ],
+    [
+      // A manager who invites a revoked resident's partner again has decided to let her in.
+      !cast.pat.hasLeft && 1,
+      "everybody is invited",
+      async () => {
+        await call(manager, "POST", `${path}/invitations`, {});
+        for (const who of everybody.filter(({ flat, isIn }) => flat && !isIn))
+          await handOutContactInvitation(house, who);
+      },
+    ],
+    [
+      listed?.accept && 2,
+      `${listed?.name} accepts the invitation`,
+      async () => {
+        listed.isIn = (await listed.accept()).status < 300;
+      },
+    ],
+    [
+      0.5,
+      "a code is revoked",
+      async () => {
+        const codes = `/units/${flats.C}/codes`;
+        const { id, code } = await call(manager, "POST", codes, {});
+        await call(manager, "DELETE", `${codes}/${id}`);
+        cast.mia.keys.push(() => attempt(cast.mia, "POST", "/residencies", { code }));
       },
     ],
     [
@@ -119,8 +148,7 @@ function offerKeys({ house, pick }) {
       async () => {
         const body = { email: cast.cat.email, role: "manager" };
         const { id } = await call(house.admin, "POST", `${path}/staff-invitations`, body);
-        cast.cat.isInvited = true;
-        await handOutInvitation(cast.cat, id);
+        await handOutInvitation(house, cast.cat, id);
       },
     ],
   ];
@@ -129,17 +157,16 @@ function offerKeys({ house, pick }) {
 /** Offers the steps that end somebody's reason. */
 function offerEnds(history) {
   const { house, pick } = history;
-  const { admin, call, cast, path, rows } = house;
-  const { max, tom, paula, sam, bea, cat, mia } = cast;
-  const mover = pick([tom, tom, paula].filter(({ flat }) => flat));
-  const leaver = pick([cat, mia].filter(({ role }) => role));
+  const { call, cast, path, rows } = house;
+  const { max, tom, paula, sam, bea, pat, uwe } = cast;
+  const mover = pick([tom, tom, paula, uwe].filter(({ flat }) => flat));
   const sell = (record) => async () => {
     const from = house.getDay(0);
     const entry = await house.findEntry(sam);
     rows.sam = `B;Bea Buyer;${bea.email};owner;${from}`;
     await record(entry, from);
-    endReason(sam);
-    bea.flat = "B";
+    endReasons(sam, "flat");
+    giveFlat(bea, "B");
   };
   return [
     [
@@ -150,7 +177,8 @@ function offerEnds(history) {
         await (mover.isIn
           ? call(pick([max, mover]), "POST", `/residencies/${residencyId}/end`, {})
           : call(max, "PATCH", `/contacts/${contactId}`, { to: house.getDay(-1) }));
-        endReason(mover);
+        endReasons(mover, "flat");
+        mover.formerEntry = { contactId, residencyId };
       },
     ],
     [
@@ -175,15 +203,6 @@ function offerEnds(history) {
       ),
     ],
     [
-      leaver && 1.5,
-      `${leaver?.name} leaves the staff`,
-      async () => {
-        const role = `/users/${leaver.id}/roles/${leaver.role}?buildingId=${house.id}`;
-        await call(admin, "DELETE", role);
-        endReason(leaver);
-      },
-    ],
-    [
       history.log.length > 3 && 0.7,
       "the building is removed",
       async () => {
@@ -191,8 +210,11 @@ function offerEnds(history) {
         await call(max, "POST", `${path}/retire`, { affected });
         history.isRetired = true;
         for (const who of Object.values(cast).filter(hasReason))
-          if (who.role !== "manager")
-            endReason(Object.assign(who, { lastFlat: who.flat }));
+          if (who.role !== "manager") {
+            if (who !== pat && who !== uwe) who.lastFlat = who.flat;
+            endReasons(who, "flat", "role", "term");
+          }
+        for (const who of Object.values(cast)) who.formerEntry = undefined;
       },
     ],
   ];

@@ -1,0 +1,69 @@
+/** The routes that grant or end access, and a history that takes each of them. */
+import { contracts } from "../../../services/contracts.ts";
+
+/** The writing routes of `iam` and `residency` that need no step. A new route needs a step, or an entry here. */
+const WITHOUT_STEP = [
+  // They concern a login, and not a place in a building. A deleted account can't log in at all.
+  /^\/(auth\/(?!accept-invitation)|users\/me|avatar-links|ops\/)/,
+  /^\/users\/\{id\}(\/(logout-all|email|second-factor\/reset))?$/,
+  // They change no person.
+  /documents|sale-questions|time-zone|^\/units\/\{id\}$/,
+  // Its codes are those of `POST /units/{id}/codes`, but only a PDF has them.
+  /code-sheet/,
+];
+
+/** Returns the routes that grant or end access, and that none of the requests, such as `POST /deputies`, has called. */
+export const listUnplayedRoutes = (requests: string[]): string[] =>
+  contracts
+    .filter(({ service }) => service === "iam" || service === "residency")
+    .flatMap(({ actions }) => Object.values(actions).flatMap(({ rest }) => rest ?? []))
+    .filter(
+      ({ method, path }) =>
+        method !== "GET" && !WITHOUT_STEP.some((pattern) => pattern.test(path)),
+    )
+    .map(({ method, path }) => `${method} ${path}`)
+    .filter((route) => {
+      const pattern = new RegExp(`^${route.replaceAll(/\{\w+\}/g, "[^/]+")}(\\?|$)`);
+      return !requests.some((request) => pattern.test(request));
+    });
+
+export const EVERY_ROUTE = [
+  "uwe's claim is rejected",
+  "uwe is uploaded",
+  "uwe is listed twice, and merged",
+  "max invites uwe",
+  "everybody is invited",
+  "uwe accepts the invitation",
+  "uwe books the room",
+  "uwe moves to E",
+  "a code is revoked",
+  "bea is invited to the staff by mistake",
+  "paula's name is corrected",
+  "tom joins",
+  "bea's claim is confirmed by mistake, and revoked",
+  "tom asks for pat",
+  "max rejects pat",
+  "tom asks for pat",
+  "max confirms pat",
+  "tom becomes a caretaker",
+  "tom books the room",
+  "tom is removed from the staff",
+  "tom is a deputy from now",
+  "tom's term is extended",
+  "tom's term is ended",
+  "tom is a deputy from now",
+  "cat books the room",
+  "cat is a deputy from tomorrow",
+  "cat loses the role",
+  "tom's access is taken away",
+  "paula moves out",
+  "paula's entry is deleted",
+  "the file is imported again",
+  "mia becomes the main manager, and is replaced",
+  "uwe's flat is removed, and restored after a break",
+  "uwe is added again",
+  "uwe moves out",
+  "uwe's last day is corrected",
+  "the building is removed",
+  "the building is restored, and the file is imported",
+];
