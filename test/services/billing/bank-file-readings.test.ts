@@ -93,6 +93,34 @@ describe("a bank export that release 1.9.0 has booked", () => {
   });
 });
 
+describe("a bank export that was read without its names and IBANs", () => {
+  const HEAD = "Datum;Buchungstext;Tegenrekeninghouder;Tegenrekeningnummer;Text;Betrag";
+  const ANN = "2.3.26;Dauerauftrag per App;Ann;DE02120300000000202051;Flat 1;310,00";
+  const BEN = "2.3.26;Dauerauftrag per App;Ben;DE89370400440532013000;Flat 12;310,00";
+  async function uploadNarrowly({ id, upload }) {
+    await upload(toFile(HEAD, ANN), { columns: "ignore:C,ignore:D" });
+    const statements = billing.db.collection("statements");
+    await statements.updateMany({ buildingId: id }, { $unset: { mapping: "" } });
+  }
+
+  it("is not booked again, and hides no further payment of its day", async () => {
+    const house = await billing.openHouse();
+    await uploadNarrowly(house);
+    expect(await house.upload(toFile(HEAD, BEN, ANN))).toMatchObject({ fresh: 1 });
+    expect(await listTexts(house)).toEqual(["Dauerauftrag per App Flat 1", "Flat 12"]);
+  });
+
+  it("is linked to its copy in a building that shares the bank account", async () => {
+    const [elm, oak] = [await billing.openHouse(), await billing.openHouse()];
+    await call("billing.updateBillingSettings", { id: oak.id, iban: elm.iban });
+    await uploadNarrowly(elm);
+    await oak.upload(toFile(HEAD, BEN, ANN));
+    const find = (buildingId, text) =>
+      billing.db.collection("transfers").findOne({ buildingId, text });
+    expect((await find(oak.id, "Flat 1")).entryKey).toBe((await find(elm.id, /1/)).key);
+  });
+});
+
 it("books a payment once if only one of two files shows that its last row is no footer", async () => {
   const { upload } = await billing.openHouse();
   const [head, ann] = ["Datum;Text;Betrag", "2.3.26;Gutschrift Ann Oak;5,00\n;Fee;"];

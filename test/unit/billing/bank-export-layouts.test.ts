@@ -274,3 +274,34 @@ describe("the payer and the purpose in a bank export", () => {
     expect(await readTexts(["Datum;Betrag;Angaben", "2.3.26;-5,00;Gas"])).toEqual([""]);
   });
 });
+
+describe("the other party's columns", () => {
+  it.each([
+    [
+      "Knab",
+      "Rekeningnummer;Transactiedatum;Valutacode;CreditDebet;Bedrag;Tegenrekeningnummer;Tegenrekeninghouder;Omschrijving",
+      `${IBAN};21-03-2026;EUR;C;5,00;${ANN};Ann;Fee`,
+      `${IBAN};23-03-2026;EUR;D;2,00;${BOB};Bob;Gas`,
+    ],
+    [
+      "Oberbank",
+      "Buchungsdatum;Betrag;Auftraggebername;Auftraggeber IBAN/Kto.Nr.;Empfängername;Empfänger IBAN/Kto.Nr.;Verwendungszweck",
+      `02.03.2026;5,00;Ann;${ANN};Elm;${IBAN};Fee`,
+      `03.03.2026;-2,00;Elm;${IBAN};Bob;${BOB};Gas`,
+    ],
+  ])("are read from an export of %s", async (_, ...lines) => {
+    expect((await read(lines)).entries).toMatchObject([
+      { amount: 500, name: "Ann", iban: ANN },
+      { amount: -200, name: "Bob", iban: BOB },
+    ]);
+  });
+
+  it("are asked for if an unread column has other people's IBANs", async () => {
+    const file = ["Datum;Betrag;Text;Wir;Sie", `2.3.26;5,00;Fee;${IBAN};${ANN}`];
+    await expect(read(file)).rejects.toMatchObject({
+      data: { errors: [{ code: "BANK_IBAN_COLUMN_UNREAD", values: { columns: "E" } }] },
+    });
+    expect((await read(file, "iban:E")).entries).toMatchObject([{ iban: ANN }]);
+    expect((await read(file, "ignore:E")).entries).toMatchObject([{ iban: null }]);
+  });
+});

@@ -293,40 +293,12 @@ export async function findSameTypeDuplicates(
   return pairs;
 }
 
-/**
- * Finds the payments that are duplicates of stored payments of which an earlier release has read only a part of the
- * text, or no text. Returns the paired keys of both lists.
- */
-export async function findDuplicatesByExcerpt(
+/** Pairs single payments with known ones, by one match key after the other. Returns the paired keys of both lists. */
+async function pairPayments(
   payments: readonly ComparedPayment[],
   knownPayments: readonly ComparedPayment[],
-): Promise<KeyPairs> {
-  const pairs = new Map<string, string>();
-  if (knownPayments.length === 0) return pairs;
-  const containsText = ({ original: a }: PaymentGroup, { original: b }: PaymentGroup) => {
-    const index = maskNonAscii(` ${a.text} `).indexOf(maskNonAscii(` ${b.text.trim()} `));
-    return b.text === "" || (index >= 0 && hasWordsAt(a.text, b.text.trim(), index));
-  };
-  await pairGroups(
-    [
-      await groupPayments(payments, "payment"),
-      await groupPayments(knownPayments, "payment"),
-    ],
-    pairs,
-    ({ original }) => maskNonAscii(original.name),
-    (a, b) => hasSameOrigin(a, b) && containsText(a, b),
-  );
-  return pairs;
-}
-
-/**
- * Finds the payments that are duplicates of stored payments which an earlier release misread, by taking the payer and
- * the text from the wrong columns. As a last resort, the same day, amount and currency are enough, unless the IBANs or
- * bank references differ. Returns the paired keys of both lists.
- */
-export async function findDuplicatesByAmount(
-  payments: readonly ComparedPayment[],
-  knownPayments: readonly ComparedPayment[],
+  matchKeyGetters: typeof MATCH_KEY_GETTERS,
+  isDuplicate: (a: PaymentGroup, b: PaymentGroup) => boolean,
 ): Promise<KeyPairs> {
   const pairs = new Map<string, string>();
   if (knownPayments.length === 0) return pairs;
@@ -334,7 +306,59 @@ export async function findDuplicatesByAmount(
     await groupPayments(payments, "payment"),
     await groupPayments(knownPayments, "payment"),
   ] as const;
-  for (const getMatchKey of [...MATCH_KEY_GETTERS, () => ""])
-    await pairGroups(groups, pairs, getMatchKey, areCompatible);
+  for (const getMatchKey of matchKeyGetters)
+    await pairGroups(groups, pairs, getMatchKey, isDuplicate);
   return pairs;
+}
+
+/**
+ * Finds the payments that are duplicates of stored payments of which an earlier release has read only a part of the
+ * text, or no text. Returns the paired keys of both lists.
+ */
+export function findDuplicatesByExcerpt(
+  payments: readonly ComparedPayment[],
+  knownPayments: readonly ComparedPayment[],
+): Promise<KeyPairs> {
+  const containsText = ({ original: a }: PaymentGroup, { original: b }: PaymentGroup) => {
+    const index = maskNonAscii(` ${a.text} `).indexOf(maskNonAscii(` ${b.text.trim()} `));
+    return b.text === "" || (index >= 0 && hasWordsAt(a.text, b.text.trim(), index));
+  };
+  return pairPayments(
+    payments,
+    knownPayments,
+    [({ original }) => maskNonAscii(original.name)],
+    (a, b) => hasSameOrigin(a, b) && containsText(a, b),
+  );
+}
+
+/**
+ * Finds the payments that are duplicates of stored payments which were read with fewer columns. Whatever both have must
+ * agree. Either text may be the longer one, because a payment without a name has its type in the text.
+ */
+export function findDuplicatesByCommonColumns(
+  payments: readonly ComparedPayment[],
+  knownPayments: readonly ComparedPayment[],
+): Promise<KeyPairs> {
+  const hasText = ({ original: a }: PaymentGroup, { original: b }: PaymentGroup) =>
+    b.text === "" || ` ${a.text} `.includes(` ${b.text} `);
+  const agree = (a: PaymentGroup, b: PaymentGroup): boolean =>
+    isSamePayer(a, b) && (hasText(a, b) || hasText(b, a));
+  return pairPayments(payments, knownPayments, [() => ""], agree);
+}
+
+/**
+ * Finds the payments that are duplicates of stored payments which an earlier release misread, by taking the payer and
+ * the text from the wrong columns. As a last resort, the same day, amount and currency are enough, unless the IBANs or
+ * bank references differ. Returns the paired keys of both lists.
+ */
+export function findDuplicatesByAmount(
+  payments: readonly ComparedPayment[],
+  knownPayments: readonly ComparedPayment[],
+): Promise<KeyPairs> {
+  return pairPayments(
+    payments,
+    knownPayments,
+    [...MATCH_KEY_GETTERS, () => ""],
+    areCompatible,
+  );
 }

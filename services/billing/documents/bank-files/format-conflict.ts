@@ -7,7 +7,7 @@ import type { Tx } from "#backbone";
 import { OtherFormError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import { statements, transfers } from "./repository.ts";
-import { LAYOUT_PREFIX } from "./table/layout.ts";
+import { hasFewerColumns, LAYOUT_PREFIX } from "./table/layout.ts";
 
 const formatHeadings = ({ table }: Pick<StatementDoc, "table">): string =>
   (table?.columns ?? [])
@@ -18,18 +18,37 @@ const formatHeadings = ({ table }: Pick<StatementDoc, "table">): string =>
 const findKindHeading = ({ table }: Pick<StatementDoc, "table">): string | undefined =>
   table?.columns.find(({ readAs }) => readAs === "kind")?.heading;
 
-/** The ids of the statements that an earlier release has read from the same kind of table, but with other keys. */
+/** The ids of the statements that were read from the same kind of table, but with other keys. */
 export interface EarlierReadings {
   /** The payer and the text came from other columns. */
   misread: Set<string>;
   /** The columns were the same, but a part of the text may be missing. */
   shortened: Set<string>;
+  /** Some of the columns were not read. */
+  narrower: Set<string>;
+}
+
+type ReadTable = Pick<StatementDoc, "layout" | "table">;
+
+/** Returns how a stored table was read compared with a new one, or undefined if it is another kind of table. */
+function classifyReading(
+  stored: ReadTable,
+  statement: ReadTable,
+): keyof EarlierReadings | undefined {
+  if (stored.layout?.startsWith(LAYOUT_PREFIX))
+    return hasFewerColumns(stored.table, statement.table) ? "narrower" : undefined;
+  if (
+    LAYOUT_PREFIX + stored.layout === statement.layout &&
+    findKindHeading(stored) === findKindHeading(statement)
+  )
+    return "shortened";
+  return formatHeadings(stored) === formatHeadings(statement) ? "misread" : undefined;
 }
 
 /**
  * Checks that no day of the new transfers was already imported in another file format. A table (CSV or .xlsx) whose
  * columns are assigned differently counts as another format. The exceptions are the tables that an earlier
- * release has read differently, which are returned.
+ * release has read differently, or that were read with fewer columns, which are returned.
  * @throws OtherFormError
  */
 export async function checkSameFormat(
@@ -38,7 +57,11 @@ export async function checkSameFormat(
   newTransfers: readonly TransferDoc[],
 ): Promise<EarlierReadings> {
   const { buildingId, layout } = statement;
-  const earlierReadings: EarlierReadings = { misread: new Set(), shortened: new Set() };
+  const earlierReadings: EarlierReadings = {
+    misread: new Set(),
+    shortened: new Set(),
+    narrower: new Set(),
+  };
   const form = newTransfers[0]?.form;
   if (!form) return earlierReadings;
   // Match the stored transfers whose file format (`form`) differs from the new file's. Transfers from earlier releases
@@ -54,18 +77,11 @@ export async function checkSameFormat(
       )
       .toArray();
     const conflictingIds: string[] = [];
-    for (const stored of otherLayoutStatements)
-      if (
-        LAYOUT_PREFIX + stored.layout === layout &&
-        findKindHeading(stored) === findKindHeading(statement)
-      )
-        earlierReadings.shortened.add(stored._id);
-      else if (
-        !stored.layout?.startsWith(LAYOUT_PREFIX) &&
-        formatHeadings(stored) === formatHeadings(statement)
-      )
-        earlierReadings.misread.add(stored._id);
+    for (const stored of otherLayoutStatements) {
+      const reading = classifyReading(stored, statement);
+      if (reading) earlierReadings[reading].add(stored._id);
       else conflictingIds.push(stored._id);
+    }
     conflictFilters.push({ statementId: { $in: conflictingIds } });
   }
   const days = [...new Set(newTransfers.map(({ day }) => day))];

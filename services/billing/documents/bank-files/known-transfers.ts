@@ -7,6 +7,7 @@ import { findAdjoiningKeys, renumberKeys } from "./day-parts.ts";
 import {
   findDuplicates,
   findDuplicatesByAmount,
+  findDuplicatesByCommonColumns,
   findDuplicatesByExcerpt,
   findSameTypeDuplicates,
 } from "./duplicates.ts";
@@ -76,13 +77,14 @@ async function loadSameDayTransfers(
 async function pairEarlierReadings(
   newTransfers: readonly TransferDoc[],
   storedTransfers: readonly TransferDoc[],
-  { shortened, misread }: EarlierReadings,
+  { shortened, narrower, misread }: EarlierReadings,
   pairedKeys: Set<string>,
 ): Promise<Set<string>> {
   const isUnpaired = ({ key }: TransferDoc): boolean => !pairedKeys.has(key);
   const misreadKeys = new Set<string>();
   for (const [statementIds, findPairs] of [
     [shortened, findDuplicatesByExcerpt],
+    [narrower, findDuplicatesByCommonColumns],
     [misread, findDuplicatesByAmount],
   ] as const) {
     const candidates = storedTransfers.filter(({ statementId }) =>

@@ -7,12 +7,16 @@ import type { Tx } from "#backbone";
 import { CHUNK_SIZE } from "#backbone/basics";
 import { billingSettings, findSettings } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
-import { findDuplicatesByAmount, findSameTypeDuplicates } from "./duplicates.ts";
+import {
+  findDuplicatesByAmount,
+  findDuplicatesByCommonColumns,
+  findSameTypeDuplicates,
+} from "./duplicates.ts";
 import { BookedElsewhereError } from "./errors.ts";
-import type { TransferDoc } from "./model.ts";
+import type { StatementDoc, TransferDoc } from "./model.ts";
 import { sumAmounts } from "./parsed-statement.ts";
 import { bankAccounts, statements, transfers } from "./repository.ts";
-import { EARLIER_LAYOUT } from "./table/layout.ts";
+import { hasFewerColumns, LAYOUT_PREFIX } from "./table/layout.ts";
 
 /** A building that has the same bank account as the building being processed. */
 export type NeighbourBuilding = Pick<SettingsDoc, "_id" | "house">;
@@ -83,23 +87,30 @@ const loadSimilarTransfers = (
 export async function linkSharedCopies(
   tx: Tx<"billing">,
   otherBuildings: readonly NeighbourBuilding[],
+  { table, layout = "" }: StatementDoc,
   newTransfers: readonly TransferDoc[],
 ): Promise<readonly TransferDoc[]> {
   const [firstTransfer] = newTransfers;
   if (!firstTransfer || otherBuildings.length === 0) return newTransfers;
   const buildingIds = [firstTransfer.buildingId, ...otherBuildings.map(({ _id }) => _id)];
   await lockSharedAccount(tx, buildingIds);
-  const earlierTableIds =
-    firstTransfer.form === "csv"
-      ? await statements(tx).distinct("_id", {
-          buildingId: { $in: buildingIds },
-          layout: EARLIER_LAYOUT,
-        })
-      : [];
+  const otherTables = table
+    ? await statements(tx)
+        .find(
+          { buildingId: { $in: buildingIds }, layout: { $exists: true, $ne: layout } },
+          { projection: { layout: 1, table: 1 } },
+        )
+        .toArray()
+    : [];
+  const earlierTableIds = otherTables.flatMap((stored) =>
+    !stored.layout?.startsWith(LAYOUT_PREFIX) || hasFewerColumns(stored.table, table)
+      ? stored._id
+      : [],
+  );
   return assignEntryKeys(
     newTransfers,
     await loadSimilarTransfers(tx, buildingIds, newTransfers),
-    new Set(earlierTableIds.map(String)),
+    new Set(earlierTableIds),
   );
 }
 
@@ -110,7 +121,7 @@ export async function linkSharedCopies(
  * @param newTransfers transfers of one building
  * @param storedTransfers the other transfers of that building, and the transfers of the buildings that share its bank
  * account
- * @param earlierTableIds the statements of which an earlier release may have read less than the new transfers have
+ * @param earlierTableIds the statements of which less may have been read than the new transfers have
  */
 export async function assignEntryKeys(
   newTransfers: readonly TransferDoc[],
@@ -139,13 +150,14 @@ export async function assignEntryKeys(
     ...(booking && fields.form === firstTransfer.form && { booking }),
   }));
   const pairs = await findSameTypeDuplicates(unmatchedTransfers, copies, new Set());
-  for (const [key, otherKey] of await findDuplicatesByAmount(
-    unmatchedTransfers.filter(({ key }) => !pairs.has(key)),
-    copies.filter(
-      ({ key, statementId }) => !pairs.has(key) && earlierTableIds.has(statementId),
-    ),
-  ))
-    pairs.set(key, otherKey);
+  for (const findPairs of [findDuplicatesByCommonColumns, findDuplicatesByAmount])
+    for (const [key, otherKey] of await findPairs(
+      unmatchedTransfers.filter(({ key }) => !pairs.has(key)),
+      copies.filter(
+        ({ key, statementId }) => !pairs.has(key) && earlierTableIds.has(statementId),
+      ),
+    ))
+      pairs.set(key, otherKey);
   return newTransfers.map((transfer) => {
     const entryKey =
       pairs.get(transfer._id) ?? (usedKeys.has(transfer.key) ? transfer._id : undefined);
@@ -157,7 +169,7 @@ export async function assignEntryKeys(
  * Loads the copies of these transfers in the other buildings that share the bank account.
  * @returns a function that lists the copies of one of `transfers`
  */
-async function loadCopies(
+export async function loadCopies(
   tx: Tx<"billing">,
   otherBuildings: readonly NeighbourBuilding[],
   transfers: readonly TransferDoc[],

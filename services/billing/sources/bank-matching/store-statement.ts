@@ -79,7 +79,7 @@ export async function storeStatement(
     await findSettings(tx, buildingId),
   );
   for await (const chunk of inChunks(
-    await linkSharedCopies(tx, otherBuildings, newTransfers),
+    await linkSharedCopies(tx, otherBuildings, statement, newTransfers),
   ))
     await transfers(tx).insertMany(
       chunk.map((transfer) => ({ ...transfer, statementId })),

@@ -5,7 +5,7 @@
 import { createFinding } from "#shared/tables/findings";
 import { toColumnIndex } from "#shared/tables/grid";
 import { hasSecondValue } from "#shared/tables/read-table";
-import { isIban } from "../../basics/iban.ts";
+import { isIban, normalizeIban } from "../../basics/iban.ts";
 import { type BankTable, findColumn, type PaymentRow, throwInvalidLine } from "./rows.ts";
 import { suggestsDebit } from "./words.ts";
 
@@ -86,6 +86,42 @@ export function checkSigns(table: BankTable, paymentRows: readonly PaymentRow[])
 const hasWord = (text = ""): boolean =>
   /\p{L}/u.test(text) && !/^[A-Z]{3}$/.test(text) && !isIban(text);
 
+/** Returns the letters of the columns that are neither read nor ignored on purpose, and whose index passes the test. */
+const listUnreadColumns = (
+  { columns }: BankTable["report"],
+  test: (index: number) => boolean,
+): string[] =>
+  columns.flatMap(({ column, readAs, code }) =>
+    !readAs && code !== "COLUMN_IGNORED" && test(toColumnIndex(column)) ? column : [],
+  );
+
+/**
+ * Rejects a table in which a column that is not read has other people's IBANs, by which their payments are matched.
+ * @param ownAccounts the building's IBAN and the account of the export
+ */
+export function checkIbanColumn(
+  { report }: BankTable,
+  paymentRows: readonly PaymentRow[],
+  ownAccounts: readonly string[],
+): void {
+  const columns = listUnreadColumns(report, (index) =>
+    paymentRows.some(({ cells, account, entries }) => {
+      const iban = normalizeIban(cells[index]?.text.slice(0, 50) ?? "");
+      const knownIbans = [...ownAccounts, normalizeIban(account ?? ""), entries[0]?.iban];
+      return !knownIbans.includes(iban) && isIban(iban);
+    }),
+  );
+  if (columns.length > 0)
+    throwInvalidLine(
+      Math.max(1, report.headerLine),
+      createFinding(
+        "BANK_IBAN_COLUMN_UNREAD",
+        `Column ${columns.join(" and ")} has other people's IBANs, but is not read. Send columns=iban:${columns[0]} or columns=ignore:${columns[0]}, and name the column of the names too.`,
+        { columns: columns.join(", ") },
+      ),
+    );
+}
+
 /** Rejects a table in which a credit has neither a name nor a text, while a column that is not read has words for it. */
 export function checkTextColumn(
   { report }: BankTable,
@@ -94,13 +130,9 @@ export function checkTextColumn(
   const blankCredits = paymentRows.filter(
     ({ entries: [entry] }) => entry && entry.amount > 0 && !entry.name && !entry.text,
   );
-  const columns = report.columns
-    .filter(({ readAs, code }) => !readAs && code !== "COLUMN_IGNORED")
-    .map(({ column }) => column)
-    .filter((column) => {
-      const index = toColumnIndex(column);
-      return blankCredits.some(({ cells }) => hasWord(cells[index]?.text));
-    });
+  const columns = listUnreadColumns(report, (index) =>
+    blankCredits.some(({ cells }) => hasWord(cells[index]?.text)),
+  );
   if (columns.length > 0)
     throwInvalidLine(
       Math.max(1, report.headerLine),

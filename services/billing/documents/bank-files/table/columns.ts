@@ -44,7 +44,7 @@ export const BANK_COLUMNS = {
   direction: {
     type: "text",
     headings:
-      "debit/credit, credit/debit, D/C, Dr/Cr, Soll/Haben, S/H, Soll/Haben-Kennzeichen, Af Bij",
+      "debit/credit, credit/debit, D/C, Dr/Cr, Soll/Haben, S/H, Soll/Haben-Kennzeichen, Af Bij, CreditDebet",
     vagueHeadings: "Belastung/Gutschrift, Debit/Kredit",
     isPlausible: (text) => isDebit(text) || isCredit(text),
     keepsDash: true,
@@ -59,7 +59,8 @@ export const BANK_COLUMNS = {
   },
   currency: {
     type: "text",
-    headings: "payment currency, Währung, munt, muntsoort, валюта картки, валюта рахунку",
+    headings:
+      "payment currency, Währung, munt, muntsoort, valutacode, валюта картки, валюта рахунку",
     fallbackHeadings: "ccy, валюта",
   },
   name: {
@@ -67,7 +68,7 @@ export const BANK_COLUMNS = {
     headings: `counterparty, counter party, counterparty name, partner name, Name Zahlungsbeteiligter,
       Begünstigter/Zahlungspflichtiger, Begünstigter/Auftraggeber, Auftraggeber/Begünstigter, Auftraggeber/Empfänger,
       Empfänger/Auftraggeber, Empfänger/Zahlungspflichtiger, Sender/Empfänger, Naam tegenpartij, Naam/Omschrijving, Partnername,
-      Name Auftraggeber / Begünstigter, Name des Partners,
+      Name Auftraggeber / Begünstigter, Name des Partners, Tegenrekeninghouder,
       Name Gegenkonto, nom contrepartie, nom de la contrepartie, назва кореспондента, найменування контрагента,
       кореспондент, контрагент, назва контрагента`,
     // "Name" is only a fallback heading for the other party. If the table also has a heading such as "counterparty",
@@ -77,20 +78,35 @@ export const BANK_COLUMNS = {
   },
   payer: {
     type: "text",
-    headings: "payer name, sender name, Zahlungspflichtige*r, Auftraggeber, платник",
+    headings:
+      "payer name, sender name, Zahlungspflichtige*r, Auftraggeber, Auftraggebername, платник",
   },
   payee: {
     type: "text",
     headings:
-      "payee name, beneficiary, Zahlungsempfänger*in, Zahlungsempfänger, Empfänger, отримувач",
+      "payee name, beneficiary, Zahlungsempfänger*in, Zahlungsempfänger, Empfänger, Empfängername, отримувач",
   },
   iban: {
     type: "text",
     headings: `counterparty IBAN, partner IBAN, sender account, IBAN Zahlungsbeteiligter, Kontonummer/IBAN, IBAN/Kontonummer,
-      Zahlungsempfänger IBAN, Tegenrekening, Tegenrekening IBAN/BBAN, рахунок кореспондента, рахунок контрагента,
+      Zahlungsempfänger IBAN, Tegenrekening, Tegenrekening IBAN/BBAN, Tegenrekeningnummer,
+      рахунок кореспондента, рахунок контрагента,
       counterparty account, IBAN Gegenkonto, rekening tegenpartij, rekeningnummer tegenpartij, compte contrepartie`,
     fallbackHeadings: "IBAN",
     vagueHeadings: "Kontonummer, counterparty",
+  },
+  /** Some banks give both sides' accounts instead of the other party's. */
+  payerIban: {
+    type: "text",
+    headings: "Auftraggeber IBAN/Kto.Nr.",
+    vagueHeadings: "Auftraggeberkonto",
+    isPlausible: isIban,
+  },
+  payeeIban: {
+    type: "text",
+    headings: "Empfänger IBAN/Kto.Nr.",
+    vagueHeadings: "Empfängerkonto",
+    isPlausible: isIban,
   },
   text: {
     type: "text",

@@ -1,7 +1,17 @@
 /** Describes how a table's payments were read, so that later imports know whether their keys can be compared. */
+import { joinHeadings } from "#shared/tables/layout";
 import type { TableReport } from "#shared/tables/schemas";
 
-const KEY_COLUMNS = ["day", "name", "payer", "payee", "iban", "text"];
+const KEY_COLUMNS = [
+  "day",
+  "name",
+  "payer",
+  "payee",
+  "iban",
+  "payerIban",
+  "payeeIban",
+  "text",
+];
 
 /**
  * Marks the layouts of release 2.0.0 and later. Transfers of earlier releases have less of a payment's text from the
@@ -17,5 +27,21 @@ export const describeLayout = ({ columns }: TableReport): string =>
     .sort()
     .join();
 
-/** The condition for the field `layout` of the statements that a release before 2.0.0 has read from a table. */
-export const EARLIER_LAYOUT = { $exists: true, $not: new RegExp(`^${LAYOUT_PREFIX}`) };
+/**
+ * Returns whether a stored table has the headings of a new one, but was read with only some of its key columns. That
+ * happens when a release learns a heading, or when a manager names a further column.
+ */
+export function hasFewerColumns(
+  stored: TableReport | undefined,
+  table: TableReport | undefined,
+): boolean {
+  if (!stored || !table || joinHeadings(stored.columns) !== joinHeadings(table.columns))
+    return false;
+  const readAsByColumn = new Map(
+    table.columns.map(({ column, readAs }) => [column, readAs]),
+  );
+  return stored.columns.every(
+    ({ column, readAs }) =>
+      !KEY_COLUMNS.includes(readAs ?? "") || readAs === readAsByColumn.get(column),
+  );
+}

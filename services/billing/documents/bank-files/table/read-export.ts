@@ -13,6 +13,7 @@ import type { Statement } from "../parsed-statement.ts";
 import { readBalanceLines, readBalances } from "./balances.ts";
 import {
   checkAmbiguousColumns,
+  checkIbanColumn,
   checkSigns,
   checkSingleExport,
   checkTextColumn,
@@ -215,6 +216,7 @@ function buildStatements(
   const defaultAccount =
     findAccount(table, paymentRows, candidates ?? [ownIban]) ??
     (candidates ? "" : ownIban);
+  if (!candidates) checkIbanColumn(table, paymentRows, [ownIban, defaultAccount]);
   const byAccount = Map.groupBy(
     paymentRows,
     ({ account }) => account?.replace(/^'/, "") ?? defaultAccount,

@@ -283,7 +283,8 @@ function buildEntries(
   // The other party is the payer of a credit, or the payee of a debit. In a table without a `payer` column, `payee`
   // names the other party in both directions.
   const partyName = amount > 0 && columnLetters.payer ? values.payer : values.payee;
-  const iban = normalizeIban(values.iban ?? "");
+  const partyIban = amount > 0 ? values.payerIban : values.payeeIban;
+  const iban = normalizeIban(values.iban ?? partyIban ?? "");
   const name = normalizeText(values.name ?? partyName);
   const text = readText(row, name !== null);
   // The parts of a collective payment are left out, so that one payer's reference doesn't claim the whole sum.
