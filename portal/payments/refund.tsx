@@ -2,9 +2,14 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { api, type Input, type Invoice, type Payment } from "../api/api.ts";
+import {
+  api,
+  type Input,
+  type Invoice,
+  type Payment,
+  type ResponseBody,
+} from "../api/api.ts";
 import { useAllPages, useApi } from "../api/hooks.ts";
-import { ApiError } from "../api/problem.ts";
 import { AmountField } from "../invoices/fields.tsx";
 import { formatDateTime, formatMoney, toMinorUnits } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
@@ -13,6 +18,7 @@ import { CheckField, Select } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Row, Rows } from "../ui/page.tsx";
+import { InputError } from "../ui/problem.tsx";
 import { usePollingWindow } from "./use-polling-window.ts";
 
 const t = texts("payments/refunding");
@@ -20,11 +26,81 @@ const statuses = texts("payments/refunding/statuses");
 const reasons = texts("payments/refunding/reasons");
 const explain = texts("payments/refunding/explain");
 
+type Reason = keyof typeof reasons;
+type Effect = NonNullable<ResponseBody<"get", "/payments/{id}/refund-preview">["effect"]>;
+
+const toSignature = (effect: Effect | undefined): string =>
+  effect?.reopened.map(({ id, rest }) => `${id}:${rest}`).join() ?? "";
+
+/** Asks for the amount and the reason, and shows what the refund would do to the payer's invoices. */
+function RefundFields(props: {
+  payment: Payment;
+  initial: number | undefined;
+  max: number;
+}): VNode {
+  const { id, currency } = props.payment;
+  const [amount, setAmount] = useState(props.initial ?? 0);
+  const [reason, setReason] = useState<Reason>();
+  const isComplete = amount > 0 && amount <= props.max;
+  const { effect } =
+    useApi(
+      "/payments/{id}/refund-preview",
+      { path: { id }, query: { amount, reason } },
+      { enabled: isComplete },
+    ).data ?? {};
+  const format = (sum: number) => ({ sum: formatMoney(sum, currency) });
+  // The field has its parsed value only after it is rendered again.
+  const readAmount = ({ target }: Event) =>
+    setTimeout(() =>
+      setAmount(toMinorUnits((target as HTMLElement).dataset.number || "0", currency)),
+    );
+  return (
+    <>
+      <div onInput={readAmount}>
+        <AmountField currency={currency} initial={props.initial} max={props.max} />
+      </div>
+      <Select
+        name="reason"
+        label={t.reason}
+        choices={[["", t.choose], ...Object.entries(reasons)]}
+        onChange={(value) => setReason((value as Reason) || undefined)}
+      />
+      <div role="status">
+        {effect && reason && (
+          <p>
+            {effect.creditNote > 0
+              ? t.creditNote(format(effect.creditNote))
+              : t.noCreditNote}
+          </p>
+        )}
+        {effect?.reopened[0] && (
+          <div class="alert alert-warning pb-1">
+            {effect.reopened.map(({ id, number, rest }) => (
+              <p key={id} class="mb-2">
+                {number
+                  ? t.reopens({ number, ...format(rest) })
+                  : t.reopensDebt(format(rest))}
+              </p>
+            ))}
+            <CheckField
+              key={toSignature(effect)}
+              name="reopenInvoice"
+              value={toSignature(effect)}
+              label={t.reopenInvoice}
+              required
+            />
+          </div>
+        )}
+      </div>
+    </>
+  );
+}
+
 /**
  * Shows the refunds that are already promised or in progress, so that the manager doesn't refund the same money again.
  * The amount may exceed the rest of the payment, because it can count towards a cancellation's pending refund. An amount
- * is proposed only if there is no such refund, because the manager may mean either. It is the rest of the payment, or
- * what is overpaid of its invoice.
+ * is proposed only if there is no such refund, because the manager may mean either. It is what is overpaid of the
+ * invoice, or the payer's credit, or else the rest of the payment.
  */
 function RefundAmount(props: { payment: Payment; rest: number; failed: number }): VNode {
   const { id, currency, buildingId, subject } = props.payment;
@@ -33,7 +109,7 @@ function RefundAmount(props: { payment: Payment; rest: number; failed: number })
   });
   return (
     <WhenLoaded query={useApi("/payments/{id}/refund-preview", { path: { id } })}>
-      {({ promised, underWay, paidOut = 0, overpaid = 0 }) => (
+      {({ promised, underWay, paidOut = 0, overpaid = 0, credit }) => (
         <>
           {promised > 0 && (
             <p class="alert alert-warning">
@@ -45,6 +121,7 @@ function RefundAmount(props: { payment: Payment; rest: number; failed: number })
               {t.underWay({ sum: formatMoney(underWay - props.failed, currency) })}
             </p>
           )}
+          {credit && <p>{t.credit({ sum: formatMoney(credit, currency) })}</p>}
           {paidOut > 0 && (
             <p class="alert alert-warning">
               {t.paidOut({ sum: formatMoney(paidOut, currency) })}{" "}
@@ -53,14 +130,15 @@ function RefundAmount(props: { payment: Payment; rest: number; failed: number })
           )}
           <WhenLoaded query={overpaidInvoices}>
             {({ items: [invoice] }) => (
-              <AmountField
-                currency={currency}
+              <RefundFields
+                payment={props.payment}
                 initial={
                   promised + underWay > 0
                     ? undefined
-                    : invoice
-                      ? -invoice.rest
-                      : props.rest
+                    : Math.min(
+                        props.rest,
+                        invoice ? -invoice.rest : (credit ?? props.rest),
+                      )
                 }
                 max={props.rest + underWay - props.failed}
               />
@@ -80,27 +158,27 @@ export function RefundButton({ payment }: { payment: Payment }): VNode | null {
       .data ?? {};
   const failedRefunds = items.filter(({ status }) => status === "failed");
   const failed = failedRefunds.reduce((sum, { amount }) => sum + amount, 0);
-  // The amount that the invoice would owe again, once the server has asked about it.
-  const [owed, setOwed] = useState(0);
   if (payment.status !== "succeeded" || rest + failed <= 0) return null;
 
   const post = (body: NonNullable<Input<"post", "/payments/{id}/refunds">["body"]>) =>
     api.post("/payments/{id}/refunds", { path: { id }, version, body });
 
   async function refund({ text, has }: FormValues): Promise<void> {
-    try {
-      await post({
-        amount: toMinorUnits(text("amount"), currency),
-        reason: text("reason") as keyof typeof reasons,
-        ...(has("isAdditional") && { resend: false }),
-        ...(has("reopenInvoice") && { reopenInvoice: true }),
-      });
-      setOwed(0);
-    } catch (error) {
-      if (error instanceof ApiError && error.code === "NOT_PAID_TWICE")
-        setOwed((error.problem.conflicts as [{ amount: number }])[0].amount);
-      throw error;
-    }
+    const query = {
+      amount: toMinorUnits(text("amount"), currency),
+      reason: text("reason") as Reason,
+    };
+    // The preview is repeated, because the one in the dialog may be outdated or still loading.
+    const { effect } = await api.get("/payments/{id}/refund-preview", {
+      path: { id },
+      query,
+    });
+    if (toSignature(effect) !== text("reopenInvoice")) throw new InputError(t.lookFirst);
+    await post({
+      ...query,
+      ...(has("isAdditional") && { resend: false }),
+      ...(has("reopenInvoice") && { reopenInvoice: true }),
+    });
   }
 
   const failedSum = { sum: formatMoney(failed, currency) };
@@ -130,18 +208,6 @@ export function RefundButton({ payment }: { payment: Payment }): VNode | null {
             </div>
           )}
           <RefundAmount payment={payment} rest={rest} failed={failed} />
-          <Select
-            name="reason"
-            label={t.reason}
-            choices={[["", t.choose], ...Object.entries(reasons)]}
-            onChange={() => setOwed(0)}
-          />
-          {owed > 0 && (
-            <CheckField
-              name="reopenInvoice"
-              label={t.reopenInvoice({ sum: formatMoney(owed, currency) })}
-            />
-          )}
         </DialogButton>
       )}
     </>

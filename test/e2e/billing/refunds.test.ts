@@ -109,6 +109,13 @@ it("a refund as a duplicate needs a confirmation for the part that no second pay
   const cash = { way: "cash", day: "2025-01-01", amount: 400 };
   await post(`/payer-accounts/${(await findAccount(bob)).id}/receipts`, cash);
   const duplicate = { amount: 1_000, reason: "duplicate" };
+  const preview = (reason) =>
+    get(`/payments/${id}/refund-preview?amount=1000&reason=${reason}`);
+  expect(await preview("duplicate")).toMatchObject({
+    credit: 400,
+    effect: { creditNote: 0, reopened: [{ id: invoiceId, rest: 600 }] },
+  });
+  expect((await preview("goodwill")).effect).toEqual({ creditNote: 1_000, reopened: [] });
   expect(await refund(id, duplicate)).toMatchObject({
     code: "NOT_PAID_TWICE",
     conflicts: [{ amount: 600 }],
@@ -116,6 +123,27 @@ it("a refund as a duplicate needs a confirmation for the part that no second pay
   expect((await get(`/payments/${id}`)).refundedAmount).toBe(0);
   await refund(id, { ...duplicate, reopenInvoice: true });
   expect(await get(`/invoices/${invoiceId}`)).toMatchObject({ rest: 600, credited: 0 });
+});
+
+it("the preview of a refund names the invoice that the payment's credit has paid", async () => {
+  const dora = await house.moveIn("Dora");
+  const { id, invoiceId } = await paidInvoice(31_000, house, dora);
+  await post(`/invoices/${invoiceId}/credit-notes`, { amount: 3_000, reason: "Heating" });
+  const preview = () => get(`/payments/${id}/refund-preview?amount=3000&reason=error`);
+  expect(await preview()).toMatchObject({
+    credit: 3_000,
+    effect: { creditNote: 0, reopened: [] },
+  });
+  const lines = [{ text: "February", unitPrice: 31_000 }];
+  const next = await post("/invoices", { buildingId, payerId: dora.id, lines });
+  const { number } = await post(`/invoices/${next.id}/issue`, {});
+  const { effect } = await preview();
+  expect(effect).toEqual({
+    creditNote: 0,
+    reopened: [{ id: next.id, number, rest: 31_000 }],
+  });
+  await refund(id, { amount: 3_000, reason: "error" });
+  expect((await get(`/invoices/${next.id}`)).rest).toBe(31_000);
 });
 
 it("a refund and a credit note of half an invoice each reverse exactly its tax", async () => {

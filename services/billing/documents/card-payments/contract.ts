@@ -208,10 +208,49 @@ export const paymentActions = {
   }),
   previewRefund: action({
     summary:
-      "Show how much of a payment is already due to be refunded, before you create another refund",
+      "Show how much of a payment is already due to be refunded, and what a further refund would do to the payer's invoices",
     access: "manager",
-    params: byId,
+    params: {
+      ...byId,
+      amount: Type.Optional(
+        Type.Integer({
+          minimum: 1,
+          maximum: Number.MAX_SAFE_INTEGER,
+          description:
+            "The amount of the refund whose `effect` you want, in minor units and including tax.",
+        }),
+      ),
+      reason: Type.Optional(RefundReasonSchema),
+    },
     result: Type.Object({
+      credit: Type.Optional(
+        Type.Integer({
+          description:
+            "The credit on the payer's account if there is any, in minor units and including tax.",
+        }),
+      ),
+      effect: Type.Optional(
+        Type.Object({
+          creditNote: Type.Integer({
+            description:
+              "The total of the credit note that the refund would issue, in minor units and including tax. It is 0 if there would be none.",
+          }),
+          reopened: Type.Array(
+            Type.Object({
+              id: Id,
+              number: nullable(Type.String()),
+              rest: Type.Integer({
+                description:
+                  "What would be left to pay, in minor units and including tax.",
+              }),
+            }),
+            {
+              description:
+                "The invoices of which more would be unpaid. A debt without an invoice, such as an opening balance, has no `number`.",
+            },
+          ),
+        }),
+      ),
       promised: Type.Integer({
         description:
           "The amount that a cancellation has promised and for which billing has not created a refund yet, in minor units and including tax.",

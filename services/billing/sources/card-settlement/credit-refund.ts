@@ -52,35 +52,36 @@ export const buildCreditJob = (
  * Deducts a refund from the money that the payment has added to the payer's account (its receipt). The parts of the
  * receipt that are unused or pay other invoices are deducted first, because refunding them needs no credit note for
  * this invoice.
- * @returns the amount of the credit note that the invoice needs
+ * @returns the amount of the credit note that the invoice needs, and the part of the refund that exceeds the receipt
  */
-async function deductRefund(
+export async function deductRefund(
   tx: Tx<"billing">,
   accountBook: AccountBook,
   invoice: InvoiceDoc,
-  { refundId, paymentId, amount }: CreditJobData,
-): Promise<number> {
+  refund: Pick<RefundDoc, "paymentId" | "amount"> &
+    Partial<Pick<RefundDoc, "subject" | "reason">>,
+): Promise<{ creditAmount: number; excess: number }> {
   const { _id, soldBy, total, credited, paid } = invoice;
+  const { paymentId, amount, subject, reason } = refund;
   const { receipt } = await loadCardItems(tx, accountBook, paymentId);
   // On a service provider's invoice (`soldBy`), the customer's original card payment is recorded only on the invoice
   // and not on a payer account. So the refund is deducted directly from the invoice's paid amount.
   if (soldBy && !receipt) {
     accountBook.invoices.put(applyPayment(invoice, -amount, tx.now));
     const overpaidAmount = Math.max(0, -computeOutstanding(invoice));
-    return Math.min(Math.max(0, amount - overpaidAmount), total - credited);
+    const creditAmount = Math.min(Math.max(0, amount - overpaidAmount), total - credited);
+    return { creditAmount, excess: 0 };
   }
-  const deductedAmount = receipt ? accountBook.takeBack(receipt._id, amount, _id) : 0;
-  const payment = await payments(tx).findOne({ _id: paymentId });
-  if (payment) await addReturnDebt(tx, accountBook, payment, amount - deductedAmount);
-  const refund = await refunds(tx).findOne({ _id: refundId });
+  const excess = amount - (receipt ? accountBook.takeBack(receipt._id, amount, _id) : 0);
   // The payer owes nothing for the cancelled part of a booking. So the credit note covers the whole refund, even if
   // another payment has paid the invoice by now.
-  if (refund?.subject.type === "booking" && refund.reason === "cancellation")
-    return Math.min(amount, total - credited);
+  if (subject?.type === "booking" && reason === "cancellation")
+    return { creditAmount: Math.min(amount, total - credited), excess };
   // A refund of a duplicate payment gets no credit note. The invoice is still owed, and the other payment pays it, even
   // if that payment is recorded later.
-  if (refund?.subject.type === "invoice" && refund.reason === "duplicate") return 0;
-  return paid - accountBook.invoices.get(_id).paid;
+  if (subject?.type === "invoice" && reason === "duplicate")
+    return { creditAmount: 0, excess };
+  return { creditAmount: paid - accountBook.invoices.get(_id).paid, excess };
 }
 
 export const creditRefundJob: JobKind<"billing", CreditJobData> = {
@@ -110,7 +111,10 @@ async function issueCreditNote(tx: Tx<"billing">, job: CreditJobData): Promise<v
     tx,
     storedInvoice,
   );
-  const creditAmount = await deductRefund(tx, accountBook, invoice, job);
+  const refund = { ...(await refunds(tx).findOne({ _id: refundId })), ...job };
+  const { creditAmount, excess } = await deductRefund(tx, accountBook, invoice, refund);
+  const payment = await payments(tx).findOne({ _id: paymentId });
+  if (payment) await addReturnDebt(tx, accountBook, payment, excess);
   if (creditAmount > 0) accountBook.credit(invoice._id, creditAmount);
   await commitAccountBook(tx, accountBook);
   if (creditAmount === 0) return;

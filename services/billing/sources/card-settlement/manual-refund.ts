@@ -25,6 +25,8 @@ interface ManualRefundParams extends RefundParams {
 }
 
 const hasFailed = ({ status }: RefundDoc): boolean => status === "failed";
+const computeUnclaimed = (refund: RefundDoc): number =>
+  refund.amount - (hasFailed(refund) ? 0 : (refund.claimedAmount ?? 0));
 const sumFailed = (list: readonly RefundDoc[]): number =>
   list.filter(hasFailed).reduce((sum, { amount }) => sum + amount, 0);
 
@@ -44,6 +46,19 @@ function isMeant(
   return hasFailed(refund) ? resend === undefined : !refund.key.startsWith("manager/");
 }
 
+/** Returns the part of a manager's amount that would become a new refund, because no earlier refund covers it. */
+export const computeNewAmount = (
+  payment: PaymentDoc,
+  earlierRefunds: readonly RefundDoc[],
+  params: ManualRefundParams & { amount: number },
+): number =>
+  earlierRefunds
+    .filter((refund) => refund.status !== "succeeded" && isMeant(refund, payment, params))
+    .reduce(
+      (rest, refund) => Math.max(0, rest - computeUnclaimed(refund)),
+      params.amount,
+    );
+
 /**
  * Counts an amount towards earlier refunds. A failed refund is sent again for the amount. A pending refund keeps its
  * amount, because the payment provider may be sending it at this moment.
@@ -59,8 +74,8 @@ async function countTowards(
   let excess = amount;
   let lastRefund: RefundDoc | undefined;
   for (const refund of earlierRefunds) {
-    const claimedBefore = hasFailed(refund) ? 0 : (refund.claimedAmount ?? 0);
-    const part = Math.min(excess, refund.amount - claimedBefore);
+    const claimedBefore = refund.amount - computeUnclaimed(refund);
+    const part = Math.min(excess, computeUnclaimed(refund));
     if (part <= 0) continue;
     const pendingRefund = hasFailed(refund)
       ? await splitRefund(tx, refund, part)

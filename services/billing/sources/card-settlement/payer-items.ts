@@ -26,7 +26,7 @@ import { buildNameAccountJob } from "./name-account.ts";
 const loadSettings = (tx: Tx<"billing">, { buildingId }: PaymentDoc) =>
   billingSettings(tx).findOne({ _id: buildingId });
 
-const findPaymentInvoice = (tx: Tx<"billing">, { _id, subject }: PaymentDoc) =>
+export const findPaymentInvoice = (tx: Tx<"billing">, { _id, subject }: PaymentDoc) =>
   invoices(tx).findOne(
     subject.type === "invoice" ? { _id: subject.id } : { source: `payment/${_id}` },
   );

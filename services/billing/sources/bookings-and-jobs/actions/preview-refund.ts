@@ -1,7 +1,10 @@
 import { ForbiddenError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { computeRefundableAmount } from "../../../documents/card-payments/model.ts";
 import { findPayment } from "../../../documents/card-payments/repository.ts";
+import { computeNewAmount } from "../../card-settlement/manual-refund.ts";
+import { previewEffect } from "../../card-settlement/refund-effect.ts";
 import { computeNetEarning } from "../../payouts/model.ts";
 import { earnings } from "../../payouts/repository.ts";
 import {
@@ -24,7 +27,18 @@ export const previewRefund = implement(
         ? await loadPaymentUses(call, subject.type, [payment])
         : [];
     const earning = await earnings(store.db).findOne({ paymentId: payment._id });
+    const { amount, reason = "error" } = params;
+    const refund = amount && {
+      reason,
+      amount: Math.min(
+        computeNewAmount(payment, existingRefunds, { key: "", amount, reason }),
+        computeRefundableAmount(payment),
+      ),
+    };
     return {
+      ...(await store.inTransaction((tx) =>
+        previewEffect(tx, payment, refund || undefined),
+      )),
       promised:
         paymentUse && !isKeptByOperator(payment, paymentUse, existingRefunds)
           ? computeMissingRefund(payment, paymentUse, existingRefunds)
