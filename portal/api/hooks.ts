@@ -41,10 +41,10 @@ export interface QueryOptions<T> {
   /** Set it to false to postpone the request. */
   enabled?: boolean;
   /**
-   * Refetches every second while this function returns true. Use it for changes that the server's live stream doesn't
-   * report.
+   * Refetches every second while this function returns true, or at the interval in milliseconds that it returns. Use it
+   * for changes that the server's live stream doesn't report.
    */
-  pollWhile?: (response: T) => boolean;
+  pollWhile?: (response: T) => boolean | number;
   /**
    * Keeps showing the previous response while the response for a new input loads, so that the view doesn't lose the
    * focus.
@@ -62,8 +62,10 @@ export function useApi<P extends Path<"get">>(
     queryFn: () => api.get(path, input),
     enabled,
     ...(keepsPrevious && { placeholderData: keepPreviousData }),
-    refetchInterval: ({ state }) =>
-      state.data && pollWhile?.(state.data) ? 1_000 : false,
+    refetchInterval: ({ state }) => {
+      const interval = state.data && pollWhile?.(state.data);
+      return interval === true ? 1_000 : Number(interval) || false;
+    },
   }) as UseQueryResult<ResponseBody<"get", P>>;
 }
 

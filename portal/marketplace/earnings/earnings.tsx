@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { download, type ResponseBody } from "../../api/api.ts";
 import { useAllPages, useList } from "../../api/hooks.ts";
-import { formatDay, formatMoney } from "../../language/format.ts";
+import { formatDateTime, formatDay, formatMoney } from "../../language/format.ts";
 import { language } from "../../language/language.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Field, Select } from "../../ui/fields.tsx";
@@ -79,7 +79,7 @@ const EarningRow = ({ earning }: { earning: Earning }): VNode => (
     }
   >
     {joinWithDots(
-      formatDay(earning.createdAt),
+      earning.startsAt ? formatDateTime(earning.startsAt) : formatDay(earning.createdAt),
       earning.commission > 0 &&
         t.less({
           price: formatMoney(earning.amount, earning.currency),

@@ -22,12 +22,17 @@ import { JobReviews } from "./reviews.tsx";
 import { JobStatus, useIsJobPaid } from "./rows.tsx";
 import { hints, t } from "./words.ts";
 
+const REFUND_POLL_MS = 5_000;
+
 export default function JobPage({ id }: { id: string }): VNode {
   const jobQuery = useApi(
     "/jobs/{id}",
     { path: { id } },
-    // Polls until the job has a payment, which the billing service creates shortly after the job.
-    { pollWhile: ({ status, paymentId }) => status === "payment_pending" && !paymentId },
+    // The billing service creates the payment shortly after the job, and reports its refunds at any later time.
+    {
+      pollWhile: ({ status, paymentId }) =>
+        paymentId ? REFUND_POLL_MS : status === "payment_pending",
+    },
   );
   return (
     <Page title={jobQuery.data?.title || terms.jobs} back="/app/jobs">

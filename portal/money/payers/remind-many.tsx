@@ -74,16 +74,17 @@ export function RemindMany({
   payers,
   onDone,
 }: {
-  payers: readonly (Payer & { buildingId: string })[];
+  payers: readonly (Payer & { buildingId: string; overdue: number })[];
   onDone: (outcome: Outcome) => void;
 }): VNode {
+  const debtorIds = new Set(payers.flatMap(({ id, overdue }) => (overdue > 0 ? id : [])));
   const submit = async ({ text }: FormValues): Promise<void> =>
     onDone(await remindAll(payers, text("way") === "letter"));
   return (
     <DialogButton title={t.remind} onSubmit={submit}>
       <OpenTransfersWarning payers={payers} />
       <fieldset class="mb-3">
-        <legend class="fs-6">{t.manyHelp({ count: payers.length })}</legend>
+        <legend class="fs-6">{t.manyHelp({ count: debtorIds.size })}</legend>
         <CheckField
           type="radio"
           name="way"

@@ -185,16 +185,24 @@ export const onJob = {
     if (managers.length > 0) await askForDecision(tx, event, managers);
   },
   "earning.reduced": async (event, tx) => {
-    const { jobId, userId, title, amount, net, overpaid, currency } = event.payload;
+    const { jobId, userId, buildingId, title, amount, net, overpaid, currency } =
+      event.payload;
+    const { startsAt, isDecided } = event.payload;
     const variables = {
       title,
-      reduction: { amount, currency },
+      ...(startsAt && {
+        from: startsAt,
+        timeZone: (await findBuilding(tx, buildingId))?.timeZone ?? "UTC",
+      }),
+      ...(!isDecided && { reduction: { amount, currency } }),
       net: { amount: net, currency },
       ...(overpaid && { debt: { amount: overpaid, currency } }),
     };
     await notify(tx, event, {
       to: [userId],
       template: "earning_reduced",
+      // The e-mail about the decision has named the reduction, so a second one is sent only to ask for money back.
+      coveredBy: isDecided === true && !overpaid && "job_status_changed",
       variables,
       subject: toSubject(jobId),
     });

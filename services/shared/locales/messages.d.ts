@@ -522,8 +522,8 @@ export type Messages = {
     "body": (values: { to: string | boolean }) => string;
   };
   "notifications/earning_reduced": {
-    "title": (values: { title: string | number; reduction: string | number }) => string;
-    "body": (values: { net: string | number; hasDebt: string | boolean; debt: string | number }) => string;
+    "title": (values: { hasReduction: string | boolean; title: string | number; reduction: string | number; hasDebt: string | boolean; debt: string | number }) => string;
+    "body": (values: { net: string | number; hasFrom: string | boolean; from: string | number; hasDebt: string | boolean; debt: string | number }) => string;
   };
   "notifications/review_to_check": {
     "title": (values: { title: string | number }) => string;

@@ -7,6 +7,7 @@ import { code, HOUR, setUpMarketplace } from "../../support/fixtures/marketplace
 const {
   clock,
   rest,
+  till,
   market,
   admin,
   buildingId,
@@ -85,7 +86,17 @@ it("a decision in part refunds its amount, tells the provider, keeps both sides'
   });
   expect(await read(pat, `/jobs/${job.id}`)).not.toHaveProperty("complainant");
   expect(await listRefunds(job)).toEqual([6_000]);
-  expect(await listNotices(pat, job)).toContain("reduced by €60.00: You earn €126.00");
+  const notices = await listNotices(pat, job);
+  expect(notices.match(/reduced by €60\.00/g)).toHaveLength(1);
+  expect(notices).toMatch(/You earn €126\.00 for the job of .*\d\d:\d\d/);
+  const mails = await till.broker.backbone
+    .database("notifications")
+    .collection("notifications")
+    .find({ userId: pat.id, channel: "email", "subject.id": job.id })
+    .toArray();
+  const templates = mails.map(({ template }) => template);
+  expect(templates).toContain("job_status_changed");
+  expect(templates).not.toContain("earning_reduced");
   const { items: invoices } = await read(
     olga,
     `/invoices?subjectId=${job.quoteId}&kind=invoice`,

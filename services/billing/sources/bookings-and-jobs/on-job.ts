@@ -70,6 +70,7 @@ export const onJob = {
   "job.booked": ({ payload }, tx) =>
     updateEarning(tx, {
       ...payload,
+      startsAt: payload.from,
       from: "payment_pending",
       to: "booked",
       refundAmount: null,

@@ -44,6 +44,13 @@ export const payoutEvents = {
     ),
     net: EarningSchema.properties.net,
     overpaid: EarningSchema.properties.overpaid,
+    startsAt: EarningSchema.properties.startsAt,
+    isDecided: Type.Optional(
+      described(
+        Type.Boolean(),
+        "True if the reduction is the one that `job.status_changed` has announced.",
+      ),
+    ),
     currency: Currency,
   }),
   /** One service provider has been paid as part of a payout run (a batch of payouts). */

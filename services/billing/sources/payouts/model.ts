@@ -11,7 +11,10 @@ import type { earningStates } from "./states.ts";
 export type EarningStatus = StateOf<typeof earningStates>;
 /** The common payload of `job.booked` and `job.status_changed`. */
 export type JobEvent = Omit<PayloadOf<"job.booked">, "from" | "to" | "paymentId"> &
-  Pick<PayloadOf<"job.status_changed">, "from" | "to" | "refundAmount" | "paymentId">;
+  Pick<
+    PayloadOf<"job.status_changed">,
+    "from" | "to" | "refundAmount" | "paymentId" | "startsAt"
+  >;
 
 export interface EarningDoc {
   /** The job's id. */
@@ -23,6 +26,8 @@ export interface EarningDoc {
   providerUserId: string | null;
   buildingId: string;
   title: string;
+  /** The start of the work, in ISO 8601. Absent in earnings from releases up to 2.0.0. */
+  startsAt?: string;
   currency: string;
   /** The customer's payment, less refunds. */
   amount: number;
@@ -108,6 +113,7 @@ export function applyJobEventToEarning(
     providerUserId,
     buildingId,
     title,
+    startsAt: jobEvent.startsAt,
     currency,
     ...computeAmountsAfterRefund(jobEvent),
     status,

@@ -27,9 +27,13 @@ export async function reduceEarning(
     net: computeNetEarning(after),
     ...debt,
   };
+  const details = {
+    ...(after.startsAt && { startsAt: after.startsAt }),
+    ...(refund.key.startsWith("job/") && { isDecided: true }),
+  };
   tx.publish(
     "earning.reduced",
-    { jobId, title, userId, buildingId, currency, ...amounts },
+    { jobId, title, userId, buildingId, currency, ...amounts, ...details },
     { aggregateId: jobId },
   );
   if (before.status !== "payable" && before.status !== "paid_out") return;

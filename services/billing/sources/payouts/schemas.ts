@@ -20,6 +20,7 @@ export const EarningStatusSchema = oneOf(
 export const EarningSchema = Type.Object({
   id: described(Id, "The job's id."),
   title: Type.String(),
+  startsAt: Type.Optional(described(Time, "The start of the work.")),
   buildingId: Id,
   status: EarningStatusSchema,
   amount: Type.Integer({

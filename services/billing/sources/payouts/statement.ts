@@ -107,9 +107,14 @@ function drawTable(
       ]),
       ...earnings.map((earning) => [
         formatDay(earning.updatedAt),
-        earning.overpaid
-          ? `${earning.title}\n${labels.overpaid({ sum: formatAmount(earning.overpaid, earning.currency) })}`
-          : earning.title,
+        [
+          earning.title,
+          earning.startsAt && formatDay(new Date(earning.startsAt)),
+          earning.overpaid &&
+            labels.overpaid({ sum: formatAmount(earning.overpaid, earning.currency) }),
+        ]
+          .filter(Boolean)
+          .join("\n"),
         labels.states[earning.status],
         ...formatAmounts({ ...earning, net: computeNetEarning(earning) }),
       ]),

@@ -31,7 +31,16 @@ export interface MarketVariables {
   listing_status_changed: { title: string; to: string };
   review_to_check: { title: string };
   review_status_changed: { title: string; to: string };
-  earning_reduced: { title: string; reduction: Money; net: Money; debt?: Money };
+  earning_reduced: {
+    title: string;
+    /** The start of the work. */
+    from?: string;
+    timeZone?: string;
+    /** Absent if the notification about a decision has named it. */
+    reduction?: Money;
+    net: Money;
+    debt?: Money;
+  };
   payout_created: { paid: Money; jobs: number; isByHand?: boolean };
 }
 /**
@@ -114,6 +123,8 @@ export const MARKET_SAMPLES: MarketVariables = {
   review_status_changed: { title: work.title, to: "hidden" },
   earning_reduced: {
     title: work.title,
+    from: work.startsAt,
+    timeZone: work.timeZone,
     reduction: { ...price, amount: 2_000 },
     net: { ...price, amount: 5_400 },
     debt: { ...price, amount: 1_800 },
