@@ -150,11 +150,12 @@ function findBankFaults({ transfers, items, postings }: Accounts): string[] {
     status,
     confirms = [],
     parts = [],
+    difference = 0,
   } of transfers) {
-    // A transfer that only confirms a payout is skipped, because the payout has its own ledger entry.
+    // Of a transfer that only confirms a payout, only the difference counts, because the payout has its own ledger entry.
     const isPayout = confirms.length > 0 && parts.length === 0;
-    if (status !== "new" && !isPayout)
-      sums.add(`bank:${buildingId} in ${currency}`, -amount);
+    if (status !== "new")
+      sums.add(`bank:${buildingId} in ${currency}`, isPayout ? -difference : -amount);
   }
   for (const item of items) {
     const { buildingId, currency, way, isManual, transferId, amount, takenBack } = item;

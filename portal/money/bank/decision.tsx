@@ -7,20 +7,60 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api, type BankTransfer, type ResponseBody } from "../../api/api.ts";
 import { useAllPages, useApi } from "../../api/hooks.ts";
+import { ClosedPeriodNotice } from "../../invoices/closed-period-notice.tsx";
 import { AmountField } from "../../invoices/fields.tsx";
 import { formatDay, formatMoney, toMinorUnits } from "../../language/format.ts";
+import { Dialog } from "../../ui/dialog.tsx";
 import { CheckField, Select } from "../../ui/fields.tsx";
 import { Form, type FormValues } from "../../ui/form.tsx";
 import { WhenLoaded } from "../../ui/loaded.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { showToast } from "../../ui/toast.tsx";
+import { common } from "../../ui/words.ts";
 import { joinFlatNames, useFlats } from "../flats.tsx";
 import { t as moneyTexts } from "../words.ts";
-import { explain, reasons, recordedKinds, t } from "./words.ts";
+import { DiscountField, formatRecord, RecordFields } from "./links.tsx";
+import { explain, reasons, t } from "./words.ts";
 
 type Suggestions = ResponseBody<"get", "/transfers/{id}/suggestions">;
 
-export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
+/** Opens the decision form for a transfer that may be booked already. */
+export function LinkButton({ transfer }: { transfer: BankTransfer }): VNode {
+  const [isOpen, setOpen] = useState(false);
+  const close = (): void => setOpen(false);
+  const { name, day, amount, currency, text } = transfer;
+  return (
+    <>
+      <button
+        type="button"
+        class="btn btn-secondary btn-sm"
+        onClick={() => setOpen(true)}
+      >
+        {t.link}
+      </button>
+      {isOpen && (
+        <Dialog title={t.link} onClose={close}>
+          <p class="fw-semibold">
+            {[name, formatDay(day), formatMoney(amount, currency), text]
+              .filter(Boolean)
+              .join(" · ")}
+          </p>
+          <ClosedPeriodNotice date={day} />
+          <DecisionForm transfer={transfer} onClose={close} />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+/** @param props.onClose given if the form is in a dialog */
+export function DecisionForm({
+  transfer,
+  onClose,
+}: {
+  transfer: BankTransfer;
+  onClose?: () => void;
+}): VNode {
   const [choice, setChoice] = useState("");
   const renderOption = (value: string, label: string): VNode => (
     <CheckField
@@ -40,6 +80,31 @@ export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
   const [otherPayerLabel, noPayerLabel] = mayBeForOtherBuilding(transfer)
     ? [t.onlyPart, t.otherBuilding]
     : [t.otherPayer, t.noPayer];
+  const renderOtherOptions = (suggestions: Suggestions): VNode => (
+    <>
+      {suggestions.credits.map((credit) =>
+        renderOption(
+          `return ${credit.id}`,
+          t.takesBack({
+            credit: `${credit.name ?? t.noName}, ${formatDay(credit.day)}`,
+          }) +
+            (credit.amount < -transfer.amount
+              ? ` · ${t.fee({ sum: formatAmount(-transfer.amount - credit.amount) })}`
+              : ""),
+        ),
+      )}
+      {suggestions.accounts.map((account) =>
+        renderOption(
+          `account ${account.accountId}`,
+          `${transfer.amount > 0 ? `${formatPayer(account)} · ${t.owes({ sum: formatAmount(account.open) })}` : t.paysBack({ name: formatPayer(account) })} (${account.reasons.map((reason) => reasons[reason]).join(", ")})`,
+        ),
+      )}
+      {renderOption("parts", transfer.amount > 0 ? otherPayerLabel : t.paysBackOther)}
+      {choice === "parts" && <PartFields transfer={transfer} max={suggestions.rest} />}
+      {renderOption("cash", transfer.amount > 0 ? t.cashIn : t.cashOut)}
+      {renderOption("ignore", transfer.amount > 0 ? noPayerLabel : t.expense)}
+    </>
+  );
   return (
     <WhenLoaded
       query={useApi("/transfers/{id}/suggestions", { path: { id: transfer.id } })}
@@ -51,7 +116,15 @@ export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
           onSubmit={async (values) => {
             await submitDecision(transfer, suggestions, values);
             showToast(t.booked);
+            onClose?.();
           }}
+          extraButtons={
+            onClose && (
+              <button type="button" class="btn btn-secondary" onClick={onClose}>
+                {common.close}
+              </button>
+            )
+          }
         >
           {suggestions.rest < Math.abs(transfer.amount) && (
             <p class="fw-semibold mt-3">
@@ -60,53 +133,22 @@ export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
           )}
           <fieldset class="my-3">
             <legend class="h6">{transfer.amount > 0 ? t.whose : t.whatFor}</legend>
-            {suggestions.credits.map((credit) =>
-              renderOption(
-                `return ${credit.id}`,
-                t.takesBack({
-                  credit: `${credit.name ?? t.noName}, ${formatDay(credit.day)}`,
-                }) +
-                  (credit.amount < -transfer.amount
-                    ? ` · ${t.fee({ sum: formatAmount(-transfer.amount - credit.amount) })}`
-                    : ""),
-              ),
-            )}
             {suggestions.recorded.length > 0 && renderOption("confirm", t.recorded)}
             {choice === "confirm" && (
-              <div class="ms-4">
-                {suggestions.recorded.map((payment, index) => (
-                  <CheckField
-                    key={payment.id}
-                    name="recorded"
-                    value={payment.id}
-                    initial={index === 0 && payment.amount === transfer.amount}
-                    label={[
-                      recordedKinds[payment.kind],
-                      payment.name,
-                      formatDay(payment.day),
-                      formatAmount(payment.amount),
-                    ]
-                      .filter(Boolean)
-                      .join(" · ")}
-                  />
-                ))}
-              </div>
+              <RecordFields transfer={transfer} records={suggestions.recorded} />
             )}
-            {suggestions.accounts.map((account) =>
-              renderOption(
-                `account ${account.accountId}`,
-                `${transfer.amount > 0 ? `${formatPayer(account)} · ${t.owes({ sum: formatAmount(account.open) })}` : t.paysBack({ name: formatPayer(account) })} (${account.reasons.map((reason) => reasons[reason]).join(", ")})`,
-              ),
-            )}
-            {renderOption(
-              "parts",
-              transfer.amount > 0 ? otherPayerLabel : t.paysBackOther,
-            )}
-            {choice === "parts" && (
-              <PartFields transfer={transfer} max={suggestions.rest} />
-            )}
-            {renderOption("cash", transfer.amount > 0 ? t.cashIn : t.cashOut)}
-            {renderOption("ignore", transfer.amount > 0 ? noPayerLabel : t.expense)}
+            {transfer.status !== "matched" &&
+              suggestions.bills.map((bill) => (
+                <div key={bill.id}>
+                  {renderOption(`bill ${bill.id}`, formatRecord(bill, t.paysBill))}
+                  {choice === `bill ${bill.id}` && (
+                    <DiscountField transfer={transfer} bill={bill} />
+                  )}
+                </div>
+              ))}
+            {transfer.status === "open"
+              ? renderOtherOptions(suggestions)
+              : renderOption("keep", t.isSeparate)}
           </fieldset>
         </Form>
       )}
@@ -128,8 +170,19 @@ function submitDecision(
   if (kind === "confirm") {
     const recordedIds = values.getAll("recorded");
     if (recordedIds.length === 0) throw new InputError(explain.TRANSFER_AMOUNT);
-    return api.post("/transfers/{id}/confirm", { path, body: { recordedIds } });
+    const body = { recordedIds, difference: Number(values.text("difference")) };
+    return api.post("/transfers/{id}/confirm", { path, version: transfer.version, body });
   }
+  if (kind === "keep") return api.post("/transfers/{id}/keep", { path });
+  if (kind === "bill")
+    return api.post("/job-bills/{id}/settle", {
+      path: { id },
+      body: {
+        transferIds: [transfer.id],
+        isPaidInFull: values.has("discount"),
+        discount: Number(values.text("discount")),
+      },
+    });
   const invoiceId = suggestions.accounts.find(
     ({ accountId }) => accountId === id,
   )?.invoiceId;

@@ -20,7 +20,7 @@ import { PagedList } from "../../ui/loaded.tsx";
 import { Card, FactList, Row, Rows } from "../../ui/page.tsx";
 import { MoneyPage } from "../money-page.tsx";
 import { t as moneyTexts } from "../words.ts";
-import { DecisionForm } from "./decision.tsx";
+import { DecisionForm, LinkButton } from "./decision.tsx";
 import { columns, explain, holdReasons, statuses, t } from "./words.ts";
 
 type Status = keyof typeof statuses;
@@ -186,9 +186,6 @@ function OpenTransfers({ transfers }: { transfers: readonly BankTransfer[] }): V
             {current.held && (
               <p class="alert alert-info mt-3 mb-0">{holdReasons[current.held]}</p>
             )}
-            {current.held === "recorded" && current.amount < 0 && (
-              <p class="form-text mb-0">{t.recordedBill}</p>
-            )}
             <ClosedPeriodNotice date={current.day} />
             <DecisionForm key={current.id} transfer={current} />
           </Card>
@@ -246,6 +243,11 @@ function DecidedTransfers({ transfers }: { transfers: readonly BankTransfer[] })
           aside={
             <>
               <Amount transfer={transfer} />
+              {!transfer.payoutId && !transfer.pairId && !transfer.confirms?.length && (
+                <InBuilding id={transfer.buildingId}>
+                  <LinkButton transfer={transfer} />
+                </InBuilding>
+              )}
               {!transfer.payoutId && (
                 <DialogButton
                   title={t.release}
@@ -275,6 +277,7 @@ function DecidedTransfers({ transfers }: { transfers: readonly BankTransfer[] })
           {transfer.status === "ignored" && transfer.held === "elsewhere" && (
             <div>{holdReasons.elsewhere}</div>
           )}
+          {transfer.confirms?.length ? <div>{t.recorded}</div> : null}
           {transfer.payoutId && <div>{t.payout}</div>}
           {transfer.isCash && <div>{transfer.amount > 0 ? t.cashIn : t.cashOut}</div>}
           {transfer.fee ? (

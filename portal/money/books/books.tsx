@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { download } from "../../api/api.ts";
-import { useList } from "../../api/hooks.ts";
+import { useApi, useList } from "../../api/hooks.ts";
 import { getToday } from "../../invoices/fields.tsx";
 import { formatDay } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
@@ -16,6 +16,7 @@ import { MoneyPage } from "../money-page.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { CloseBooksButton } from "./close.tsx";
 import { MisdatedReversals } from "./misdated.tsx";
+import { listLines, OutstandingLines } from "./outstanding.tsx";
 import { explain, t } from "./words.ts";
 
 /** The start date for exporting the first closed period, which has no first day of its own. */
@@ -23,6 +24,22 @@ const EARLIEST_DAY = "1970-01-01";
 
 export default function Books(): VNode {
   return <MoneyPage>{() => <Periods />}</MoneyPage>;
+}
+
+function Reconciliation(): VNode | null {
+  const { id, timeZone } = useBuilding();
+  const { data } = useApi("/buildings/{id}/period-check", {
+    path: { id },
+    query: { until: getToday(timeZone) },
+  });
+  const lines = data ? listLines(data) : [];
+  if (lines.length === 0) return null;
+  return (
+    <Card title={t.reconciliation}>
+      <p class="text-body-secondary">{t.reconciliationHelp}</p>
+      <OutstandingLines lines={lines} />
+    </Card>
+  );
 }
 
 function Periods(): VNode {
@@ -74,6 +91,7 @@ function Periods(): VNode {
         )}
       </PagedList>
       <MisdatedReversals periods={periods.data} />
+      <Reconciliation />
       <Card title={t.anyDays}>
         <Form
           submit={t.export}

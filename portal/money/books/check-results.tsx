@@ -1,16 +1,14 @@
 /** Shows the results of the check that runs before the books are closed, such as open transfers or uncharged fees. */
 
 import type { VNode } from "preact";
-import type { ResponseBody } from "../../api/api.ts";
 import { formatDay, formatMoney } from "../../language/format.ts";
 import { Differences } from "../bank/differences.tsx";
 import { formatPeriodName } from "../calendar.ts";
 import { t as feeTexts } from "../fees/words.ts";
 import { FlatLinks } from "../flats.tsx";
 import { t as moneyTexts, steps } from "../words.ts";
+import { listLines, OutstandingLines, type PeriodCheck } from "./outstanding.tsx";
 import { t } from "./words.ts";
-
-type PeriodCheck = ResponseBody<"get", "/buildings/{id}/period-check">;
 
 const StepLink = ({ to }: { to: keyof typeof steps }): VNode => (
   <a class="alert-link d-block mt-1" href={`/app/money/${to}`}>
@@ -85,17 +83,22 @@ export function CheckResults({ check }: { check: PeriodCheck }): VNode {
   );
 }
 
-function BankComparison({
-  check: { bank, warnings },
-}: {
-  check: PeriodCheck;
-}): VNode | null {
+/** The reconciliation statement: the bank's balance, plus or minus each outstanding record, is that of the books. */
+function BankComparison({ check }: { check: PeriodCheck }): VNode | null {
+  const { bank, warnings } = check;
   if (!bank) return null;
-  const { balance, currency, differences } = bank;
+  const { balance, currency, outstanding = [] } = bank;
   const [date, ledger] = [formatDay(bank.day), formatMoney(bank.ledger, currency)];
   const isUnproven = warnings.includes("bank_unproven");
-  if (!isUnproven && differences.length === 0)
+  const lines = listLines(check);
+  if (!isUnproven && bank.differences.length + lines.length === 0)
     return <p class="alert alert-success">{t.agrees({ on: date, sum: ledger })}</p>;
+  const recorded = bank.differences.filter(({ kind }) => kind === "recorded");
+  const gaps = bank.differences.filter(({ kind }) => kind !== "recorded");
+  const unnamedAmount = [...recorded, ...outstanding].reduce(
+    (sum, { amount }) => sum - amount,
+    0,
+  );
   return (
     <div class="alert alert-warning">
       <p class="mb-2">
@@ -108,10 +111,12 @@ function BankComparison({
             })}{" "}
         {balance !== null && isUnproven && t.noLaterBalance}
       </p>
-      {differences.length > 0 && (
-        <Differences warnings={differences} currency={currency} />
+      <OutstandingLines lines={lines} />
+      {balance !== null && unnamedAmount !== 0 && (
+        <p class="mb-2">{t.unnamed({ sum: formatMoney(unnamedAmount, currency) })}</p>
       )}
-      <StepLink to="bank" />
+      {gaps.length > 0 && <Differences warnings={gaps} currency={currency} />}
+      {(isUnproven || gaps.length > 0) && <StepLink to="bank" />}
     </div>
   );
 }

@@ -7,7 +7,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type JobBill } from "../../api/api.ts";
 import { useList } from "../../api/hooks.ts";
 import { groupInFours } from "../../invoices/parts.tsx";
-import { formatMoney } from "../../language/format.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { ControlledSelect } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
@@ -84,6 +84,16 @@ function Bill({ bill }: { bill: JobBill }): VNode {
       }
     >
       {t.reference({ reference })}
+      {bill.payments?.map(({ day, amount, debit }) => (
+        <div key={debit?.id ?? day}>
+          {[
+            t.paid({ sum: formatMoney(amount, bill.currency), day: formatDay(day) }),
+            ...(debit ? [debit.name, debit.text] : [t.unconfirmed]),
+          ]
+            .filter(Boolean)
+            .join(" · ")}
+        </div>
+      ))}
       {bill.overpaid ? (
         <div class="text-warning-emphasis">
           {t.overpaid({ sum: formatMoney(bill.overpaid, bill.currency) })}

@@ -3,11 +3,13 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api, type JobBill } from "../../api/api.ts";
 import { useApi, useList } from "../../api/hooks.ts";
+import { ApiError } from "../../api/problem.ts";
 import { DayField } from "../../invoices/fields.tsx";
 import { formatDay, formatMoney } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { CheckField } from "../../ui/fields.tsx";
+import type { FormValues } from "../../ui/form.tsx";
 import { PagedList, WhenLoaded } from "../../ui/loaded.tsx";
 import { showToast } from "../../ui/toast.tsx";
 import { common } from "../../ui/words.ts";
@@ -15,20 +17,30 @@ import { explain, t } from "./words.ts";
 
 export function SettleBillButton({ bill }: { bill: JobBill }): VNode {
   const { id, version, title, amount, currency } = bill;
+  // What the debits are less than the bill, once the server has asked about it.
+  const [missing, setMissing] = useState(0);
+  async function settle({ has, getAll, optional, text }: FormValues): Promise<void> {
+    const body = has("debit")
+      ? {
+          transferIds: getAll("debit"),
+          isPaidInFull: has("paidInFull"),
+          discount: Number(text("discount")),
+        }
+      : { paidOn: optional("day") };
+    try {
+      await api.post("/job-bills/{id}/settle", { path: { id }, version, body });
+    } catch (error) {
+      if (error instanceof ApiError && error.code === "BILL_DISCOUNT_UNUSUAL")
+        setMissing((error.problem.conflicts as [{ amount: number }])[0].amount);
+      throw error;
+    }
+  }
   return (
     <DialogButton
       title={t.settle}
       class="btn-sm"
       explain={explain}
-      onSubmit={({ has, getAll, optional }) =>
-        api.post("/job-bills/{id}/settle", {
-          path: { id },
-          version,
-          body: has("debit")
-            ? { transferIds: getAll("debit"), isPaidInFull: has("paidInFull") }
-            : { paidOn: optional("day") },
-        })
-      }
+      onSubmit={settle}
       onDone={() => showToast(common.saved)}
     >
       <p class="fw-semibold">
@@ -36,6 +48,14 @@ export function SettleBillButton({ bill }: { bill: JobBill }): VNode {
       </p>
       <p>{t.settleHelp}</p>
       <PaymentFields bill={bill} />
+      {missing > 0 && (
+        <CheckField
+          key={missing}
+          name="discount"
+          value={String(missing)}
+          label={t.confirmDiscount({ sum: formatMoney(missing, currency) })}
+        />
+      )}
     </DialogButton>
   );
 }
@@ -88,7 +108,6 @@ function Debits({ bill: { id, currency } }: { bill: JobBill }): VNode {
           ))
         }
       </PagedList>
-      <p class="form-text">{t.waitingDebits}</p>
       <CheckField name="paidInFull" label={t.paidInFull} />
     </fieldset>
   );

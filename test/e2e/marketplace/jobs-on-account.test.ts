@@ -155,6 +155,9 @@ describe('jobs that are billed to the building ("on account")', () => {
     await complete(jobId);
     expect(await moved()).toEqual({ outgoing: 40_000, payable: -40_000 });
     await importDebit(40_000, "Insurance");
+    const [insurance] = (await read(`${building}/transfers?direction=out`)).items;
+    expect(insurance.held).toBe("bill");
+    await market.ok(200, rest.as(manager).post(`/transfers/${insurance.id}/ignore`));
     const { status, reference } = await findBill(jobId);
     expect(status).toBe("open");
     await importDebit(40_000, `Invoice 17, ${reference.toLowerCase()}`);

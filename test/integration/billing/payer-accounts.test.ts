@@ -46,7 +46,7 @@ import {
   reverseManualItem,
 } from "../../../services/billing/features/manual-entries/record.ts";
 import { openAccounts } from "../../../services/billing/migrations/open-accounts.ts";
-import { TransferBooker } from "../../../services/billing/sources/bank-matching/transfer-booker.ts";
+import { undoAndSave } from "../../../services/billing/sources/bank-matching/undo.ts";
 import { ANN, BOB, entry, REVERSED } from "../../support/bank-files.ts";
 import { billingOn, NOW } from "../../support/fixtures/billing-db.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -144,8 +144,7 @@ describe("random payment histories", () => {
               .find({ buildingId, status: { $ne: "open" } })
               .toArray();
             const transfer = bookedTransfers[pick % bookedTransfers.length];
-            if (transfer)
-              await transact((tx) => TransferBooker.undoAndSave(tx, transfer._id));
+            if (transfer) await transact((tx) => undoAndSave(tx, transfer._id));
           },
         }[what]();
       }
@@ -276,7 +275,7 @@ describe("migration of an earlier release's billing data", () => {
     const [next] = await charge([numbered("Bea", 200, "A1")]);
     expect(next).toMatchObject({ status: "paid", previousBalance: 500 });
     // The earlier release posted this transfer through the account `unallocated`, which results in the same balances.
-    await transact((tx) => TransferBooker.undoAndSave(tx, transferId));
+    await transact((tx) => undoAndSave(tx, transferId));
     expect(await balances()).toEqual([
       ["Bea", [], 1_000, 0, 0],
       ["Sam", [], 550, 0, 0],

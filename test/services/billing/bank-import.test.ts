@@ -348,6 +348,77 @@ describe("payments that a manager recorded manually", () => {
     expect(await balances()).toEqual({ bank: 1_200, revenue: -1_200 });
   });
 
+  it("a credit that may be an outstanding receipt waits at any distance, unless it names another open invoice", async () => {
+    const { charge, upload, balances } = await openHouse();
+    const [march, april] = [await charge(2_500), await charge(2_500)];
+    const { id } = await call("billing.createReceipt", { id: march.id, ...receipt });
+    const pay = async (day, { reference: text }) =>
+      (await upload(entry(25, { day, text })))[0];
+    const late = await pay("2026-03-20", march);
+    expect(late).toMatchObject({ status: "open", held: "recorded" });
+    expect(await pay("2026-04-02", april)).toMatchObject({ invoiceId: april.id });
+    await call("billing.confirmTransfer", { id: late.id, recordedIds: [id] });
+    // A standing order that still names the first invoice is a new payment now.
+    expect(await pay("2026-05-02", march)).toMatchObject({ status: "matched" });
+    expect(await balances()).toMatchObject({ bank: 7_500, receivable: -2_500 });
+  });
+
+  it("a credit replaces a receipt with another amount, also in a closed month", async () => {
+    const { id: buildingId, charge, upload, balances } = await openHouse();
+    const invoice = await charge(2_500);
+    const { id } = await call("billing.createReceipt", { id: invoice.id, ...receipt });
+    const [credit] = await upload(
+      entry(24, { day: "2026-03-25", text: invoice.reference }),
+    );
+    await call("billing.closePeriod", { id: buildingId, until: "2026-03-31" });
+    const closedBalances = await balances("2026-03-31");
+    await call("billing.confirmTransfer", {
+      id: credit.id,
+      recordedIds: [id],
+      difference: -100,
+    });
+    expect(await loadOpenAmounts(invoice)).toEqual([100]);
+    expect(await balances()).toEqual({ bank: 2_400, receivable: 100, revenue: -2_500 });
+    expect(await balances("2026-03-31")).toEqual(closedBalances);
+  });
+
+  it("the check before a close leads from a receipt to the credit that has booked it again", async () => {
+    const { id: buildingId, charge, upload, balances } = await openHouse();
+    const [first, second] = [await charge(2_500), await charge(2_500)];
+    const [credit] = await upload(entry(25, { day, text: first.reference }));
+    const late = { id: second.id, way: "transfer", day: "2026-03-20" };
+    const { id } = await call("billing.createReceipt", late);
+    const check = (until) => call("billing.checkPeriod", { id: buildingId, until });
+    expect(await check("2026-03-31")).toMatchObject({
+      warnings: expect.arrayContaining(["booked_twice"]),
+      bank: { outstanding: [{ id, kind: "receipt", name: "Ida Test", amount: 2_500 }] },
+      unconfirmed: [{ record: { id }, transfers: [{ id: credit.id }] }],
+    });
+    await call("billing.confirmTransfer", { id: credit.id, recordedIds: [id] });
+    expect(await balances()).toEqual({ bank: 2_500, receivable: 2_500, revenue: -5_000 });
+    expect((await check("2026-03-31")).bank.outstanding).toEqual([]);
+    expect((await check("2026-03-10")).bank.outstanding).toMatchObject([
+      { id, amount: -2_500, confirmedOn: day },
+    ]);
+  });
+
+  it("a debit whose text speaks of a reversal waits only if it fits a payment", async () => {
+    const { charge, upload } = await openHouse();
+    const { number } = await charge(2_500);
+    const [credit, back, fee] = await upload(
+      entry(25, { day, text: number }),
+      entry(-25, { day, text: `RUECKLASTSCHRIFT ${number} mangels Deckung` }),
+      entry(-25, { day, text: "Stornogebuehr Hotel" }),
+    );
+    expect([credit, back, fee]).toMatchObject([
+      { status: "matched" },
+      { status: "open", held: "possible_reversal" },
+      { status: "outgoing" },
+    ]);
+    const { credits } = await call("billing.suggestForTransfer", { id: back.id });
+    expect(credits).toMatchObject([{ id: credit.id }]);
+  });
+
   it("rejects recording a payment that was already imported from the bank, unless it is marked as a separate payment", async () => {
     const { charge, upload } = await openHouse();
     const invoice = await charge(1_000);

@@ -188,6 +188,100 @@ describe("a paid bill that is not owed", () => {
   );
 });
 
+describe("a debit that may pay an open bill", () => {
+  const IBAN = "DE02120300000000202051";
+  async function openHouseWithBill() {
+    const house = await openHouse();
+    const account = { holder: "Smith Gates", iban: IBAN };
+    await billing.as(house.firm)("billing.putPayoutAccount", account);
+    /** Imports rows of amount, name, IBAN and text, and returns the building's debits, the oldest first. */
+    async function importDebits(days, ...rows) {
+      const lines = rows.map((row) => `${addDays(billing.day(), days)},${row}`);
+      await house.upload(["Date,Amount,Name,IBAN,Reference", ...lines].join("\n"));
+      const filter = { id: house.id, direction: "out" };
+      return (await house.asManager("billing.listTransfers", filter)).items.reverse();
+    }
+    const check = () =>
+      house.asManager("billing.checkPeriod", { id: house.id, until: billing.day() });
+    return { ...house, bill: await house.completeJob(), importDebits, check };
+  }
+
+  it.each([
+    ["its reference and a discount", ({ reference }) => `-294.00,,${IBAN},${reference}`],
+    ["its amount and the firm's name", () => "-300.00,SMITH GATES,,Invoice 17"],
+  ])("waits if it has %s, and can settle the bill", async (_, toRow) => {
+    const { bill, importDebits, asManager, balances } = await openHouseWithBill();
+    const [{ id, amount, held }] = await importDebits(30, toRow(bill));
+    expect(held).toBe("bill");
+    const { bills } = await asManager("billing.suggestForTransfer", { id });
+    expect(bills).toMatchObject([{ id: bill.id, amount: -30_000 }]);
+    await bill.settle({ transferIds: [id], isPaidInFull: true });
+    expect(await balances()).toEqual({ outgoing: -amount, bank: amount });
+  });
+
+  it("raises no question if bills are paid with their references", async () => {
+    const { bill, completeJob, importDebits } = await openHouseWithBill();
+    const unpaid = await completeJob(12_000);
+    const debits = await importDebits(
+      0,
+      "-300.00,City Water,,Water",
+      `-300.00,Smith Gates,${IBAN},${bill.reference}`,
+    );
+    expect(debits).toMatchObject([{ status: "outgoing" }, { status: "outgoing" }]);
+    expect((await bill.get()).payments).toMatchObject([{ debit: { id: debits[1].id } }]);
+    expect((await importDebits(20, "-120.00,City Gas,,Gas"))[2].status).toBe("outgoing");
+    expect((await unpaid.get()).status).toBe("open");
+  });
+
+  it("is not asked about again once it is booked as an expense", async () => {
+    const { importDebits, asManager, check } = await openHouseWithBill();
+    const [{ id }] = await importDebits(0, "-300.00,City Water,,Water");
+    expect((await check()).unconfirmed).toMatchObject([{ isOpenBill: true }]);
+    await asManager("billing.ignoreTransfer", { id });
+    expect((await check()).unconfirmed).toEqual([]);
+  });
+
+  it("is named by the check before a close if it was an expense before the bill came", async () => {
+    const { bill, completeJob, importDebits, asManager, check } =
+      await openHouseWithBill();
+    await bill.settle();
+    const [, { id }] = await importDebits(
+      0,
+      `-300.00,,,${bill.reference}`,
+      `-98.00,Smith Gates,${IBAN},Invoice 18`,
+    );
+    const later = await completeJob(10_000);
+    expect(await check()).toMatchObject({
+      warnings: ["bank_unproven", "booked_twice"],
+      unconfirmed: [{ record: { id: later.id }, transfers: [{ id }] }],
+    });
+    await asManager("billing.keepTransfer", { id });
+    expect((await check()).warnings).toEqual(["bank_unproven"]);
+  });
+
+  it("is asked about once in buildings that share the account", async () => {
+    const [elm, oak] = [await openHouseWithBill(), await openHouseWithBill()];
+    await oak.asManager("billing.updateBillingSettings", { id: oak.id, iban: elm.iban });
+    const { reference } = await elm.completeJob(5_000);
+    const rows = [`-50.00,,${IBAN},${reference}`, `-294.00,,${IBAN},Invoice 17`];
+    const [, { id }] = await elm.importDebits(0, ...rows);
+    expect(await oak.importDebits(0, ...rows)).toMatchObject([
+      { status: "outgoing" },
+      { status: "open" },
+    ]);
+    await elm.bill.settle({ transferIds: [id], isPaidInFull: true });
+    expect((await oak.importDebits(0, ...rows))[1].status).toBe("outgoing");
+  });
+
+  it("needs a confirmation if it is less than the bill by more than a usual discount", async () => {
+    const { bill, importDebits } = await openHouseWithBill();
+    const [{ id }] = await importDebits(0, "-5.00,The bank,,Fee");
+    const payment = { transferIds: [id], isPaidInFull: true };
+    await rejects(bill.settle(payment), "BILL_DISCOUNT_UNUSUAL");
+    expect((await bill.settle({ ...payment, discount: 29_500 })).status).toBe("paid");
+  });
+});
+
 describe("marking a bill as paid", () => {
   it("needs a chosen debit, which covers several bills up to its amount", async () => {
     const house = await openHouse();
@@ -322,10 +416,13 @@ describe("marking a bill as paid", () => {
       const [bill] = bills;
       const debit = await importDebit("-294.00", iban, text ?? bill.reference);
       expect(debit).toMatchObject({ status: "open", held: "recorded" });
-      await bill.reopen();
-      await asManager("billing.ignoreTransfer", { id: debit.id });
-      await bill.settle({ transferIds: [debit.id], isPaidInFull: true });
+      const request = { id: debit.id, recordedIds: [bill.id] };
+      await rejects(asManager("billing.confirmTransfer", request), "TRANSFER_AMOUNT");
+      await asManager("billing.confirmTransfer", { ...request, difference: 600 });
       expect(await balances()).toEqual({ outgoing: 29_400, bank: -29_400 });
+      expect((await bill.get()).payments).toMatchObject([
+        { amount: 29_400, debit: { id: debit.id } },
+      ]);
     });
 
     it("lets one debit confirm two bills", async () => {
@@ -338,13 +435,23 @@ describe("marking a bill as paid", () => {
     });
 
     it.each([
-      ["goes to somebody else", "DE89370400440532013000", 0],
-      ["goes to the firm four days earlier", IBAN, -4],
-    ])("books it as an expense if it %s", async (_, iban, days) => {
+      ["outgoing", "goes to somebody else", "DE89370400440532013000", "Salt"],
+      ["open", "goes to the firm", IBAN, "Salt"],
+      ["open", "has only the firm's name", "", "Smith invoice 17"],
+    ])("makes it %s if it %s, 16 days later", async (status, _, iban, text) => {
       const { importDebit } = await recordPayments(1);
-      const day = addDays(billing.day(), days);
-      expect(await importDebit("-294.00", iban, "Salt", day)).toMatchObject({
-        status: "outgoing",
+      const day = addDays(billing.day(), 16);
+      expect(await importDebit("-294.00", iban, text, day)).toMatchObject({ status });
+    });
+
+    it("is confirmed at any distance only by the bill's reference with its amount", async () => {
+      const { bills, importDebit } = await recordPayments(2);
+      const day = addDays(billing.day(), 40);
+      expect(await importDebit("-300.00", "", bills[0].reference, day)).toMatchObject({
+        confirms: [bills[0].id],
+      });
+      expect(await importDebit("-300.00", IBAN, "Invoice 18", day)).toMatchObject({
+        held: "recorded",
       });
     });
 

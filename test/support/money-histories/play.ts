@@ -1,6 +1,7 @@
 /** Plays histories of payments side by side, so that they share the pauses of billing and the waits. */
 import { expect, it } from "@jest/globals";
 import { DAY_MS, earlier, later } from "#backbone/basics";
+import { findBrokenBankLaws } from "./bank.ts";
 import { createBillSteps, findBrokenBillLaws } from "./bills.ts";
 import { setUpMoneyHouse } from "./house.ts";
 import { inventHistories } from "./invent.ts";
@@ -96,6 +97,7 @@ async function play(house, texts: string[]) {
         history,
       ),
     });
+  results.push({ history: "all", broken: await findBrokenBankLaws(house) });
   return results.filter(({ broken }) => broken.length > 0);
 }
 

@@ -6,7 +6,14 @@ import { CARD } from "#harness/paying";
 import { allServices } from "#harness/product";
 import { waitFor } from "#harness/waits";
 import { toLocalDay } from "../../../services/billing/books/ledger/calendar.ts";
-import { BOB, balance, entry, message } from "../../support/bank-files.ts";
+import {
+  BOB,
+  balance,
+  entry,
+  message,
+  payee,
+  payment,
+} from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";
 import { DAY, setUpMarketplace } from "../../support/fixtures/marketplace.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
@@ -220,6 +227,28 @@ describeInChromium("occasional billing tasks", () => {
     await expectAudit("providers_paid");
   });
 
+  it("a manager finds the payout in the reconciliation, and links its debit with the bank's fee", async () => {
+    const [{ amount }] = (await get(`${building}/payout-runs`)).items;
+    // The browser's clock has not been moved.
+    const day = toLocalDay(new Date(), "Europe/Berlin");
+    const payments = [payment({ more: payee(BOB) })];
+    await upload(entry(-(amount + 150) / 100, { day, payments }));
+    await rest.settled();
+    const page = await open("/money/books");
+    await page.getByText("Payout to providers · Pat").waitFor();
+    await look(page, "jobs-reconciliation");
+    await button(page, "Link").click();
+    await page.getByLabel("Money that was recorded before").check();
+    await page.getByLabel("Payout to providers").check();
+    await page.getByLabel("The amounts differ by €1.50").check();
+    await look(page, "jobs-link");
+    await submitDialog(page);
+    await page.getByText("Payout to providers · Pat").waitFor({ state: "detached" });
+    await page.goto(`${rest.url}/app/money/providers?status=paid`);
+    await page.getByText("€90.00 paid on").waitFor();
+    await look(page, "jobs-paid-bill");
+  });
+
   it("a manager sends a reminder to one debtor", async () => {
     const page = await open("/money/payers?show=debt");
     await look(page, "jobs-payers");
@@ -303,8 +332,10 @@ describeInChromium("occasional billing tasks", () => {
 
     await button(page, "Refund").click();
     await fill(page.getByRole("dialog"), { Amount: "10", Reason: "duplicate" });
-    await button(page, "Refund").click();
-    await page.getByLabel("so that the payer owes €10.00 again").check();
+    await page.getByText(/of which €10.00 will then be unpaid/).waitFor();
+    await page.getByText("No credit note is issued.").waitFor();
+    await look(page, "jobs-refund-reopens");
+    await page.getByLabel("Refund anyway").check();
     await submitDialog(page);
     expect(await get(`/payments/${paymentId}`)).toMatchObject({ refundedAmount: 1_300 });
   });

@@ -51,6 +51,10 @@ export async function ensurePayerIndexes(db: Db): Promise<void> {
       { key: { accountId: 1, side: 1 }, partialFilterExpression: OPEN_ITEM_FILTER },
       { key: { buildingId: 1, side: 1 }, partialFilterExpression: OPEN_ITEM_FILTER },
       { key: { buildingId: 1, day: 1 }, partialFilterExpression: { isManual: true } },
+      {
+        key: { buildingId: 1, way: 1, transferId: 1, day: 1 },
+        partialFilterExpression: { isManual: true },
+      },
       buildPartialIndex("transferId"),
       buildPartialIndex("paymentId"),
     ]),

@@ -72,6 +72,21 @@ export const DifferenceSchema = Type.Object({
   ),
 });
 
+export const RecordedPaymentSchema = Type.Object({
+  id: Type.String(),
+  kind: oneOf("receipt", "repayment", "payout", "refund", "bill"),
+  accountId: nullable(Id),
+  name: nullable(Type.String()),
+  day: Day,
+  amount: described(Amount, "Minor units; below 0 if the money has left."),
+  currency: Currency,
+  confirmedOn: Type.Optional(
+    described(Day, "The day of the transfer that has confirmed the record."),
+  ),
+});
+
+export const MAX_LINKED_RECORDS = 200;
+
 export const ReconciliationSchema = Type.Object({
   day: described(
     Day,
@@ -90,6 +105,12 @@ export const ReconciliationSchema = Type.Object({
     description:
       "The days on which the difference arose, including a gap in the statements that follows `day`. At most 100 are listed.",
   }),
+  outstanding: Type.Optional(
+    Type.Array(RecordedPaymentSchema, {
+      description:
+        "The first 100 records that only one side had at the end of `day`. `balance` plus their amounts is `ledger`, unless statements are missing. If the bank was first, a record is dated after `day`, and its amount has the opposite sign.",
+    }),
+  ),
 });
 
 const FirstDay = described(
@@ -233,6 +254,12 @@ export const TransferSchema = Type.Object({
         "The ids of the payments that were recorded earlier and are the same money as this transfer.",
     }),
   ),
+  difference: Type.Optional(
+    described(
+      Amount,
+      "The transfer's amount less the sum of the records that it confirms.",
+    ),
+  ),
   pairId: Type.Optional(
     nullable(
       described(
@@ -266,20 +293,31 @@ export const TransferSchema = Type.Object({
   ),
   held: Type.Optional(
     described(
-      oneOf("reversal", "reversed", "batch", "recorded", "elsewhere", "conflict"),
-      "Why the transfer was not matched automatically. `reversal`: it reverses another payment. `reversed`: a debit in the same file reverses it. `batch`: it consists of several payments whose amounts the file does not give. `recorded`: it may have been recorded by hand. `elsewhere`: it seems to belong to another building, or is booked there. `conflict`: its details point to different payers.",
+      oneOf(
+        "reversal",
+        "possible_reversal",
+        "reversed",
+        "batch",
+        "recorded",
+        "bill",
+        "elsewhere",
+        "conflict",
+      ),
+      "Why the transfer was not matched automatically. `reversal`: it reverses another payment. `possible_reversal`: only its text says so. `reversed`: a debit in the same file reverses it. `batch`: it consists of several payments whose amounts the file does not give. `recorded`: it may be an outstanding record. `bill`: it may pay an open bill. `elsewhere`: it seems to belong to another building, or is booked there. `conflict`: its details point to different payers.",
     ),
   ),
 });
 
-export const RecordedPaymentSchema = Type.Object({
-  id: Type.String(),
-  kind: oneOf("receipt", "repayment", "payout", "refund", "bill"),
-  accountId: nullable(Id),
-  name: nullable(Type.String()),
-  day: Day,
-  amount: described(Amount, "Minor units; below 0 if the money has left."),
-  currency: Currency,
+export const UnconfirmedSchema = Type.Object({
+  record: RecordedPaymentSchema,
+  isOpenBill: described(
+    Type.Boolean(),
+    "True if `record` is a bill that is not marked as paid. Settle it with the transfer instead of confirming it.",
+  ),
+  transfers: Type.Array(TransferSchema, {
+    description:
+      "Up to three transfers, the nearest first. Unless a transfer's status is `open`, the books may have its money twice.",
+  }),
 });
 
 export const SuggestionsSchema = Type.Object({
@@ -301,7 +339,11 @@ export const SuggestionsSchema = Type.Object({
   ),
   recorded: Type.Array(RecordedPaymentSchema, {
     description:
-      "Payments that the ledger has on the bank account, but that no statement has shown yet. Use them with `confirm`.",
+      "The outstanding records, the most likely first: payments that the ledger has on the bank account, but that no statement has shown yet. Use them with `confirm`.",
+  }),
+  bills: Type.Array(RecordedPaymentSchema, {
+    description:
+      "The open bills that this debit can pay, the most likely first. Use them with `POST /job-bills/{id}/settle`.",
   }),
   credits: Type.Array(TransferSchema, {
     description: "The credits that this debit may reverse. Use them with `return`.",
@@ -479,16 +521,22 @@ export const statementActions = {
   }),
   confirmTransfer: action({
     summary:
-      "Match a transfer to payments that were already recorded, so that the money counts only once",
+      "Link a transfer to outstanding records, so that the money counts only once. The transfer may be booked already",
     access: "manager",
     params: {
       id: Id,
       recordedIds: Type.Array(Type.String({ minLength: 1, maxLength: 80 }), {
         minItems: 1,
-        maxItems: 200,
+        maxItems: MAX_LINKED_RECORDS,
         description:
-          "The ids of the recorded payments, from the field `recorded` of the transfer's suggestions.",
+          "The ids of the outstanding records, from the field `recorded` of the transfer's suggestions.",
       }),
+      difference: Type.Optional(
+        Type.Integer({
+          description:
+            "The transfer's amount less the sum of the records, in minor units. Send it to confirm that the bank's amount is the right one. The default is 0.",
+        }),
+      ),
     },
     result: TransferSchema,
     rest: command("/transfers/{id}/confirm"),
@@ -524,7 +572,7 @@ export const statementActions = {
   }),
   keepTransfer: action({
     summary:
-      "Confirm that a transfer is booked in the right building, although it also fits another building. This clears its `doubt`",
+      "Confirm that a transfer is booked correctly. This clears its `doubt`. Without one, the check before a close stops listing the transfer under `unconfirmed`",
     access: "manager",
     params: byId,
     result: TransferSchema,

@@ -85,7 +85,7 @@ export interface TransferDoc extends ResourceDoc {
   /** The line of the bank's statement that contains this payment. All payments of a batch have the same `id`. */
   booking?: StatementLine & { id: string };
   /** The reason why the transfer was not matched to a payer automatically. */
-  held?: HoldReason | "recorded" | "elsewhere" | "conflict";
+  held?: NonNullable<Static<typeof TransferSchema>["held"]>;
   status: StateOf<typeof transferStates>;
   day: string;
   /** The amount in minor units. It is negative for a debit. */
@@ -103,6 +103,10 @@ export interface TransferDoc extends ResourceDoc {
   parts?: { accountId: string; amount: number }[];
   /** The ids of the payments that were recorded before the statement arrived, and that this transfer turned out to be. */
   confirms?: string[];
+  /** The transfer's amount less the sum of the records that it confirms. */
+  difference?: number;
+  /** Set if a manager has said that this booked transfer is no outstanding record, and pays no open bill. */
+  isSeparate?: boolean;
   /**
    * Links a returned credit and the debit that reverses it, each by the other's id. It is null after a manager has
    * undone a decision about the transfer.
@@ -163,6 +167,10 @@ export function buildTransfers(
     };
   });
 }
+
+/** Returns whether the manager is or was asked about the transfer because it may be money that the books already have. */
+export const isQuestioned = ({ held }: TransferDoc): boolean =>
+  held === "recorded" || held === "bill" || held === "possible_reversal";
 
 export const viewTransfer = viewOf(TransferSchema);
 export const viewStatement = viewOf(

@@ -3,10 +3,12 @@
  * imported transfers are still being booked.
  */
 import type { Tx } from "#backbone";
+import type { ResultOf } from "#shared/contract";
 import { periods } from "../../books/ledger/periods.ts";
 import { transfers } from "../../documents/bank-files/repository.ts";
 import { findSettings } from "../../documents/invoices/repository.ts";
 import { reconcile } from "../../sources/bank-matching/reconcile.ts";
+import { listUnconfirmed } from "../../sources/bank-matching/unconfirmed.ts";
 import type { FeeCheck } from "./check-fees.ts";
 import type { PeriodCheck } from "./contract.ts";
 
@@ -19,13 +21,13 @@ export async function checkBeforeClose(
   buildingId: string,
   until: string,
   feeCheck: FeeCheck,
-): Promise<PeriodCheck> {
-  const { iban } = await findSettings(tx, buildingId);
+): Promise<ResultOf<"billing.checkPeriod">> {
+  const settings = await findSettings(tx, buildingId);
   const previousPeriod = await periods(tx).findOne(
     { buildingId, until: { $lt: until } },
     { sort: { until: -1 } },
   );
-  const reconciliation = iban
+  const reconciliation = settings.iban
     ? await reconcile(tx, buildingId, until, previousPeriod?.until ?? "")
     : null;
   const undecidedTransferCount = await transfers(tx).countDocuments({
@@ -33,11 +35,14 @@ export async function checkBeforeClose(
     status: { $in: ["new", "open"] },
     day: { $lte: until },
   });
+  const unconfirmed = await listUnconfirmed(tx, settings, until);
   const warnings: PeriodCheck["warnings"] = [];
   if (reconciliation && reconciliation.differences.length > 0)
     warnings.push("bank_difference");
   if (reconciliation && (reconciliation.balance === null || reconciliation.day < until))
     warnings.push("bank_unproven");
+  if (unconfirmed.some((line) => line.transfers.some(({ status }) => status !== "open")))
+    warnings.push("booked_twice");
   if (undecidedTransferCount > 0) warnings.push("transfers_waiting");
   if (feeCheck.unchargedFees.length > 0) warnings.push("fees_uncharged");
   if (feeCheck.feeCorrections + feeCheck.mispricedFees.length > 0)
@@ -46,6 +51,7 @@ export async function checkBeforeClose(
   return {
     warnings,
     bank: reconciliation,
+    unconfirmed,
     waitingTransfers: undecidedTransferCount,
     ...feeCheck,
   };

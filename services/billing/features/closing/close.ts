@@ -37,7 +37,12 @@ export async function closeBooksUntil(
     day: { $lte: until },
   });
   if (unbookedTransfer) throw new PeriodUnbookedError();
-  const check = await checkBeforeClose(tx, buildingId, until, feeCheck);
+  const { unconfirmed: _, ...check } = await checkBeforeClose(
+    tx,
+    buildingId,
+    until,
+    feeCheck,
+  );
   const period: PeriodDoc & PeriodCheck = {
     _id: newId(),
     buildingId,

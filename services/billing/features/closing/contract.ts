@@ -5,7 +5,10 @@ import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { described, Id, nullable, oneOf, resource } from "#shared/fields";
 import { MisdatedSchema } from "../../books/ledger/schemas.ts";
-import { ReconciliationSchema } from "../../documents/bank-files/contract.ts";
+import {
+  ReconciliationSchema,
+  UnconfirmedSchema,
+} from "../../documents/bank-files/contract.ts";
 import { Amount, Day } from "../../documents/basics/schemas.ts";
 import { AccountNumbersSchema } from "../../documents/invoices/schemas.ts";
 import { OpenUnitSchema } from "../../sources/house-fees/schemas.ts";
@@ -22,6 +25,7 @@ export const PeriodCheckSchema = Type.Object({
     oneOf(
       "bank_difference",
       "bank_unproven",
+      "booked_twice",
       "transfers_waiting",
       "fees_uncharged",
       "fees_wrong",
@@ -29,7 +33,7 @@ export const PeriodCheckSchema = Type.Object({
     ),
     {
       description:
-        "The problems that the check has found. The list is empty if there are none. `bank_unproven` means that no imported file gives the bank's balance for the last day.",
+        "The problems that the check has found. The list is empty if there are none. `bank_unproven` means that no imported file gives the bank's balance for the last day. `booked_twice` means that a likely transfer in `unconfirmed` is booked already.",
     },
   ),
   bank: nullable(
@@ -116,7 +120,13 @@ export const periodActions = {
       "Check the books up to a day before closing them. It reports differences from the bank's balance, transfers that await a decision, and uncharged or wrong fees",
     access: "manager",
     params: { id: Id, until: described(Day, "The last day to check.") },
-    result: PeriodCheckSchema,
+    result: Type.Object({
+      ...PeriodCheckSchema.properties,
+      unconfirmed: Type.Array(UnconfirmedSchema, {
+        description:
+          "The records up to the last day that are still outstanding, each with its likely transfers. Open bills and later records are listed if they have a likely transfer.",
+      }),
+    }),
     rest: { method: "GET", path: "/buildings/{id}/period-check" },
   }),
   closePeriod: action({

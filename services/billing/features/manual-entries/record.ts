@@ -26,8 +26,8 @@ import { transfers } from "../../documents/bank-files/repository.ts";
 import { publishCorrection } from "../../documents/basics/audit.ts";
 import { buildDayRangeFilter } from "../../documents/basics/days.ts";
 import type { InvoiceDoc } from "../../documents/invoices/model.ts";
-import { SAME_PAYMENT_DAYS } from "../../sources/bank-matching/recorded-payments.ts";
-import { TransferBooker } from "../../sources/bank-matching/transfer-booker.ts";
+import { SAME_PAYMENT_DAYS } from "../../sources/bank-matching/compare.ts";
+import { undoAndSave } from "../../sources/bank-matching/undo.ts";
 
 /**
  * Checks that a transfer which a manager records is not already in an imported bank statement, either booked on this
@@ -141,14 +141,14 @@ export async function recordManualItem(
 export async function reverseManualItem(
   tx: Tx<"billing">,
   storedItem: ItemDoc,
-  note: string,
+  note: string | null,
   invoice?: InvoiceDoc,
 ): Promise<ItemDoc> {
   const { _id, accountId, transferId, currency, day } = storedItem;
   if (!storedItem.isManual) throw new NotManualError();
   if (getNetAmount(storedItem) === 0 && !storedItem.recovered && !storedItem.suspended)
     throw new ReceiptReversedError();
-  if (transferId) await TransferBooker.undoAndSave(tx, transferId);
+  if (transferId) await undoAndSave(tx, transferId);
   const accountBook = new AccountBook(tx.now);
   await loadItems(tx, accountBook, { _id });
   await loadAccounts(tx, accountBook, [accountId]);

@@ -34,6 +34,7 @@ export interface DecisionPosting {
     | "matched"
     | "repaid"
     | "confirmed"
+    | "difference"
     | "spent"
     | "returned"
     | "fee"

@@ -2,7 +2,6 @@
  * The background job that matches and books the transfers of an imported statement, in batches of one transaction each.
  */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
-import type { Debt } from "../../books/payers/book.ts";
 import { loadDebts } from "../../books/payers/load.ts";
 import type { TransferDoc } from "../../documents/bank-files/model.ts";
 import { statements, transfers } from "../../documents/bank-files/repository.ts";
@@ -11,25 +10,16 @@ import {
   loadUnbookedAmounts,
 } from "../../documents/bank-files/shared-account.ts";
 import { findSettings } from "../../documents/invoices/repository.ts";
-import type { SettingsDoc } from "../../documents/invoices/settings.ts";
 import { bookPayoutsOnStatement } from "../connected-accounts/on-statement.ts";
-import { listBillReferences } from "../job-bills/debits.ts";
-import { jobBills } from "../job-bills/repository.ts";
-import { type Evidence, identifyPayer } from "./evidence.ts";
+import { bookReturn } from "./decisions.ts";
 import { loadEvidence } from "./load-evidence.ts";
 import { loadMentions } from "./load-mentions.ts";
+import { bookCredit, bookDebit, type MatchBatch } from "./match-transfer.ts";
 import {
-  type DuplicateCheck,
-  findRecordedCredit,
-  findRecordedDebit,
-  splitTransfer,
-} from "./matching.ts";
-import type { Mentions } from "./mentions.ts";
-import {
-  isSameRecordedMoney,
-  loadRecordedPayments,
-  type RecordedPayment,
-} from "./recorded-payments.ts";
+  loadOpenBills,
+  loadOutstandingRecords,
+  loadReferenceCheck,
+} from "./outstanding.ts";
 import { findReturnableCredits, pickReturnedCredit } from "./returns.ts";
 import { TransferBooker } from "./transfer-booker.ts";
 
@@ -51,97 +41,6 @@ export const buildMatchJob = (statementId: string, part = 0, afterId?: string) =
   key: `${statementId}/${part}`,
   data: { statementId, part, ...(afterId !== undefined && { after: afterId }) },
 });
-
-interface MatchBatch {
-  booker: TransferBooker;
-  settings: SettingsDoc;
-  /** The debts by payer account id, as they were loaded before the batch. */
-  debts: ReadonlyMap<string | undefined, readonly Debt[]>;
-  /**
-   * The payments that were recorded before the statement arrived, and that have not been linked to a bank transfer yet.
-   */
-  recordedPayments: RecordedPayment[];
-  unpaidBills: readonly { reference: string }[];
-  collectEvidence(credit: TransferDoc, mentions: Mentions): Evidence;
-}
-
-/**
- * Handles a transfer that may duplicate a payment which was recorded earlier. If that is certain, the transfer is
- * linked to the payment (`confirm`). If it is uncertain, the transfer is left open for a manager.
- * @returns false if the transfer is no duplicate, and so still has to be booked
- */
-async function handleDuplicate(
-  batch: MatchBatch,
-  id: string,
-  duplicate: DuplicateCheck,
-): Promise<boolean> {
-  if (duplicate === undefined) return false;
-  if (duplicate === "unsure") batch.booker.leaveOpen(id, "recorded");
-  else {
-    await batch.booker.confirm(id, [duplicate.samePayment]);
-    batch.recordedPayments = batch.recordedPayments.filter(
-      (payment) => !isSameRecordedMoney(payment.id, duplicate.samePayment.id),
-    );
-  }
-  return true;
-}
-
-async function bookCredit(
-  batch: MatchBatch,
-  credit: TransferDoc,
-  mentions: Mentions,
-): Promise<void> {
-  const { booker, settings } = batch;
-  const { accountBook } = booker;
-  const { _id, amount, currency, held } = credit;
-  if (held || mentions.mentionsOtherBuilding)
-    return booker.leaveOpen(_id, held ?? "elsewhere");
-  const namedInvoices = mentions.ownInvoices.map((invoice) =>
-    accountBook.getDebt(invoice._id),
-  );
-  const currencySources = namedInvoices.length > 0 ? namedInvoices : [settings];
-  if (currencySources.some((source) => source.currency !== currency))
-    return booker.leaveOpen(_id);
-  const evidence = batch.collectEvidence(credit, mentions);
-  const matchResult = identifyPayer(evidence);
-  if (matchResult === "conflict") return booker.leaveOpen(_id, matchResult);
-  const candidateIds =
-    matchResult === "unknown" ? evidence.byIban : matchResult.accountIds;
-  if (candidateIds.some((id) => !accountBook.accounts.find(id)))
-    return booker.leaveOpen(_id, "elsewhere");
-  if (matchResult === "unknown")
-    return booker.leaveOpen(_id, evidence.isSenderElsewhere ? "elsewhere" : undefined);
-  const { accountIds, isSure } = matchResult;
-  const debts = (batch.debts.get(accountIds[0]) ?? [])
-    .filter((debt) => debt.currency === currency)
-    .map(({ target }) => accountBook.getDebt(target.id));
-  const parts = splitTransfer(amount, { namedInvoices, accountIds, debts });
-  if (!parts) return booker.leaveOpen(_id);
-  if (
-    !(await handleDuplicate(
-      batch,
-      _id,
-      findRecordedCredit(credit, parts, namedInvoices, batch.recordedPayments),
-    ))
-  )
-    booker.assign(_id, parts, isSure);
-}
-
-/**
- * Books a debit as money spent, unless it duplicates a payment that was recorded earlier. A debit with `held` set is a
- * reversal. It is left undecided here, and is paired with the credit that it reverses after all credits are booked.
- */
-async function bookDebit(batch: MatchBatch, debit: TransferDoc): Promise<void> {
-  if (debit.held) return batch.booker.leaveOpen(debit._id);
-  if (
-    !(await handleDuplicate(
-      batch,
-      debit._id,
-      findRecordedDebit(debit, batch.recordedPayments, batch.unpaidBills),
-    ))
-  )
-    batch.booker.ignore(debit._id);
-}
 
 /**
  * Handles a transfer that another building with the same bank account has booked fully or in part. A credit with an
@@ -205,14 +104,6 @@ export async function matchBatch(
       ])
       .filter((id) => accountBook.accounts.find(id)),
   );
-  const accountIds = accountBook.accounts.all.map(({ _id }) => _id);
-  const recordedPayments = await loadRecordedPayments(
-    tx,
-    accountBook,
-    settings,
-    newTransfers,
-    accountIds,
-  );
   const debts = Map.groupBy(accountBook.listOpenDebts(), ({ accountId }) => accountId);
   const collectEvidence = await loadEvidence(
     tx,
@@ -221,28 +112,35 @@ export async function matchBatch(
     credits,
     mentionsById,
   );
-  const reference = { $in: newTransfers.flatMap(({ text }) => listBillReferences(text)) };
-  const unpaidBills = await jobBills(tx)
-    .find({ buildingId: settings._id, status: { $ne: "paid" }, reference })
-    .toArray();
-  const batch = {
+  const records = await loadOutstandingRecords(tx, settings);
+  const buildingIds = [settings._id, ...neighbourIds];
+  const batch: MatchBatch = {
     booker,
     settings,
     debts,
-    recordedPayments,
-    unpaidBills,
+    records,
+    openBills: await loadOpenBills(tx, settings._id),
+    canBeMeant: await loadReferenceCheck(tx, buildingIds, newTransfers, records),
+    buildingIds,
+    questions: new Map(),
     collectEvidence,
+  };
+  const book = (transfer: TransferDoc): Promise<void> => {
+    const mentions = mentionsById.get(transfer._id);
+    return mentions ? bookCredit(batch, transfer, mentions) : bookDebit(batch, transfer);
   };
   const payouts = await bookPayoutsOnStatement(tx, credits);
   for (const transfer of unbookedTransfers) {
     const payoutId = payouts.get(transfer._id);
-    if (payoutId) {
-      booker.ignore(transfer._id, { payoutId });
-      continue;
-    }
-    const mentions = mentionsById.get(transfer._id);
-    await (mentions ? bookCredit(batch, transfer, mentions) : bookDebit(batch, transfer));
+    if (payoutId) booker.ignore(transfer._id, { payoutId });
+    else await book(transfer);
   }
+  // Try these again, because a later transfer may have claimed the record or the bill that caused the doubt.
+  for (const transfer of [...batch.questions.keys()]) {
+    batch.questions.delete(transfer);
+    await book(transfer);
+  }
+  for (const [{ _id }, held] of batch.questions) booker.leaveOpen(_id, held);
   await booker.save();
   return true;
 }
@@ -283,7 +181,7 @@ export async function matchReversalBatch(
       debit,
       candidates.map(({ _id }) => booker.transfers.get(_id)),
     );
-    if (credit) await booker.bookReturn(debit._id, credit._id);
+    if (credit) await bookReturn(booker, debit._id, credit._id);
   }
   await booker.save();
   return debits[BATCH_SIZE - 1]?._id;

@@ -22,6 +22,7 @@ import {
   TRANSFERS,
 } from "../../documents/bank-files/repository.ts";
 import { findSettings } from "../../documents/invoices/repository.ts";
+import { type Candidate, loadOutstandingRecords, viewRecord } from "./outstanding.ts";
 
 export type Reconciliation = Static<typeof ReconciliationSchema>;
 
@@ -146,6 +147,20 @@ function findBalance(
 }
 
 /**
+ * Lists the records that only the ledger had at the end of a day. A record that only the bank had, because its transfer
+ * is dated earlier, is listed with the opposite sign.
+ */
+const listOutstandingOn = (day: string, records: readonly Candidate[]) =>
+  records
+    .flatMap((record) => {
+      const isInLedger = record.day <= day;
+      const isAtBank = record.confirmedOn !== undefined && record.confirmedOn <= day;
+      if (record.isTotal || isInLedger === isAtBank) return [];
+      return viewRecord(isInLedger ? record : { ...record, amount: -record.amount });
+    })
+    .slice(0, MAX_DIFFERENCES);
+
+/**
  * Compares the ledger's bank account with the bank's balance at the end of `endDay`, and lists the differences.
  * @param closedUntil the last day of the closed accounting periods. Differences up to this day are left out if they
  * cancel each other.
@@ -182,6 +197,9 @@ export async function reconcile(
     ({ to }) => (to <= closedUntil ? "closedBreaks" : "openBreaks"),
   );
   const ledger = sumAmounts(ledgerSums);
+  const records = await loadOutstandingRecords(tx, await findSettings(tx, buildingId), {
+    withConfirmed: true,
+  });
   return {
     day,
     currency,
@@ -193,5 +211,9 @@ export async function reconcile(
       ...openPeriodMismatches,
       ...(bankBalance ? dropCancellingDifferences(unconfirmedDifferences) : []),
     ].slice(0, MAX_DIFFERENCES),
+    outstanding: listOutstandingOn(
+      day,
+      records.filter((record) => record.currency === currency),
+    ),
   };
 }

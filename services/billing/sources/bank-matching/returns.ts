@@ -6,6 +6,9 @@
 import type { AccountsTx } from "../../books/payers/repository.ts";
 import type { TransferDoc } from "../../documents/bank-files/model.ts";
 import { transfers } from "../../documents/bank-files/repository.ts";
+import { mentionsReversal } from "../../documents/bank-files/table/words.ts";
+import { invoices } from "../../documents/invoices/repository.ts";
+import { listPossibleNumbers, listReferences } from "./mentions.ts";
 
 /**
  * The maximum number of credits that one query loads. This limits the work if thousands of payers have paid the
@@ -84,6 +87,43 @@ export function pickReturnedCredit(
     : undefined;
 }
 
+const buildCreditFilter = (debit: TransferDoc) => ({
+  buildingId: debit.buildingId,
+  currency: debit.currency,
+  day: { $lte: debit.day },
+  amount: {
+    $lte: -debit.amount,
+    $gte: Math.max(1, -debit.amount - computeMaxFee(debit)),
+  },
+});
+
+/**
+ * Returns whether a debit may be a reversal although the bank has not marked it as one. Its text must have a word such
+ * as `Rücklastschrift`. It must also have the reference or the IBAN of a fitting credit, or name one of our invoices,
+ * because the credit may be imported later.
+ * @param buildingIds the buildings that use the debit's bank account
+ */
+export async function mayBeReversal(
+  tx: AccountsTx,
+  debit: TransferDoc,
+  buildingIds: readonly string[],
+): Promise<boolean> {
+  const { text, iban } = debit;
+  if (!mentionsReversal(text)) return false;
+  const references = { $in: listReferences(debit) };
+  const sign =
+    (await transfers(tx).findOne({
+      ...buildCreditFilter(debit),
+      status: { $ne: "returned" },
+      $or: [{ references }, ...(iban ? [{ iban }] : [])],
+    })) ??
+    (await invoices(tx).findOne({
+      buildingId: { $in: buildingIds },
+      $or: [{ reference: references }, { number: { $in: listPossibleNumbers(text) } }],
+    }));
+  return sign !== null;
+}
+
 /**
  * Loads the credits that a debit could reverse, sorted by how close their amount is to the debit's, and then newest
  * first.
@@ -94,7 +134,7 @@ export function findReturnableCredits(
   debit: TransferDoc,
   onlySimilar: boolean,
 ): Promise<TransferDoc[]> {
-  const { buildingId, amount, currency, day, iban, text, references, booking } = debit;
+  const { amount, iban, text, references, booking } = debit;
   const similarityFilters = [
     { references: { $in: references } },
     ...(iban ? [{ iban }] : []),
@@ -104,10 +144,7 @@ export function findReturnableCredits(
   return transfers(tx)
     .find(
       {
-        buildingId,
-        currency,
-        day: { $lte: day },
-        amount: { $lte: -amount, $gte: Math.max(1, -amount - computeMaxFee(debit)) },
+        ...buildCreditFilter(debit),
         status: { $in: RETURNABLE_STATUSES },
         isCash: { $ne: true },
         ...(onlySimilar && { $or: similarityFilters }),

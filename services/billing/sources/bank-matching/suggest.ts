@@ -1,22 +1,30 @@
 /**
- * Suggests to a manager what an open bank transfer might be: a payer's money, a payment that was already recorded, or
- * the reversal of a credit.
+ * Suggests to a manager what an open bank transfer might be: a payer's money, an outstanding record, the payment of
+ * a bill, or the reversal of a credit.
  */
 import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import { loadAccountTotals } from "../../books/payers/balances.ts";
-import { AccountBook } from "../../books/payers/book.ts";
 import { splitName } from "../../books/payers/name-words.ts";
 import { accounts, UNPAID_FILTER } from "../../books/payers/repository.ts";
-import type { SuggestionsSchema } from "../../documents/bank-files/contract.ts";
+import {
+  MAX_LINKED_RECORDS,
+  type SuggestionsSchema,
+} from "../../documents/bank-files/contract.ts";
 import { type TransferDoc, viewTransfer } from "../../documents/bank-files/model.ts";
 import {
   loadBuildingsWithSameIban,
   loadUnbookedAmounts,
 } from "../../documents/bank-files/shared-account.ts";
 import { findSettings, invoices } from "../../documents/invoices/repository.ts";
+import { compare, countDaysApart, hasSameDirection } from "./compare.ts";
 import { listPossibleNumbers, listReferences } from "./mentions.ts";
-import { filterNearbyPayments, loadRecordedPayments } from "./recorded-payments.ts";
+import {
+  type Candidate,
+  loadOpenBills,
+  loadOutstandingRecords,
+  viewRecord,
+} from "./outstanding.ts";
 import { suggestReturns } from "./returns.ts";
 
 type Suggestions = Static<typeof SuggestionsSchema>;
@@ -104,18 +112,29 @@ async function suggestAccounts(
     .slice(0, MAX_SUGGESTIONS);
 }
 
+/** Returns the candidates that have the transfer's direction, the most likely first. */
+function rankCandidates(
+  transfer: TransferDoc,
+  candidates: readonly Candidate[],
+): Suggestions["recorded"] {
+  const score = (candidate: Candidate): number =>
+    2 * Number(compare(transfer, candidate) !== "other") +
+    Number(candidate.amount === transfer.amount) -
+    countDaysApart(transfer, candidate) / 100_000;
+  return candidates
+    .filter((candidate) => hasSameDirection(transfer, candidate))
+    .map((candidate) => ({ candidate, score: score(candidate) }))
+    .sort((a, b) => b.score - a.score)
+    .slice(0, MAX_LINKED_RECORDS)
+    .map(({ candidate }) => viewRecord(candidate));
+}
+
 export async function loadSuggestions(
   tx: Tx<"billing">,
   transfer: TransferDoc,
 ): Promise<Suggestions> {
   const { amount, buildingId } = transfer;
   const settings = await findSettings(tx, buildingId);
-  const recordedPayments = await loadRecordedPayments(
-    tx,
-    new AccountBook(tx.now),
-    settings,
-    [transfer],
-  );
   const credits = amount < 0 ? await suggestReturns(tx, transfer) : [];
   const otherBuildings = await loadBuildingsWithSameIban(tx, settings);
   const unbookedAmount = (await loadUnbookedAmounts(tx, otherBuildings, [transfer]))(
@@ -125,9 +144,13 @@ export async function loadSuggestions(
   return {
     rest: unbookedAmount,
     accounts: await suggestAccounts(tx, { ...transfer, amount: remainingAmount }),
-    recorded: filterNearbyPayments(transfer, recordedPayments)
-      .sort((a, b) => Number(b.amount === amount) - Number(a.amount === amount))
-      .slice(0, MAX_SUGGESTIONS),
+    recorded: rankCandidates(transfer, await loadOutstandingRecords(tx, settings)),
+    bills: rankCandidates(
+      transfer,
+      (await loadOpenBills(tx, buildingId)).filter(
+        ({ from = "" }) => from <= transfer.day,
+      ),
+    ),
     credits: credits.slice(0, MAX_SUGGESTIONS).map(viewTransfer),
   };
 }

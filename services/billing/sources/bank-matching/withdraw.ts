@@ -13,6 +13,7 @@ import {
 import { undoPayoutArrival } from "../connected-accounts/on-statement.ts";
 import { buildMatchJob } from "./match-job.ts";
 import { TransferBooker } from "./transfer-booker.ts";
+import { withdrawTransfer } from "./undo.ts";
 
 const JOB_KIND = "withdraw-statement";
 const BATCH_SIZE = 50;
@@ -128,7 +129,7 @@ async function withdrawBatch(tx: Tx<"billing">, data: WithdrawalJobData): Promis
   booker.transfers.load(transfersToDelete);
   for (const transfer of transfersToDelete) {
     if (transfer.payoutId) await undoPayoutArrival(tx, transfer.payoutId, transfer);
-    await booker.withdraw(transfer._id);
+    await withdrawTransfer(booker, transfer._id);
   }
   await booker.save();
   const ids = transfersToDelete.map(({ _id }) => _id);

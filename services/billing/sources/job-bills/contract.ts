@@ -5,7 +5,16 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
-import { byId, command, described, Id, nullable, oneOf, resource } from "#shared/fields";
+import {
+  byId,
+  command,
+  described,
+  Id,
+  nullable,
+  oneOf,
+  resource,
+  Time,
+} from "#shared/fields";
 import { stateMachine } from "#shared/states";
 import { Amount, Currency, Day } from "../../documents/basics/schemas.ts";
 
@@ -23,12 +32,27 @@ export const billStateMachines = { "the bill of a job on account": billStates };
 
 const StatusSchema = oneOf("ordered", "open", "paid", "void");
 
+export const BillPaymentSchema = Type.Object({
+  day: Day,
+  amount: described(
+    Amount,
+    "What was paid for this bill, in minor units and including tax.",
+  ),
+  debit: Type.Optional(
+    Type.Object(
+      { id: Id, name: nullable(Type.String()), text: Type.String() },
+      { description: "The bank's debit. It is absent until a statement shows it." },
+    ),
+  ),
+});
+
 export const BillSchema = Type.Object(
   {
     ...resource,
     buildingId: Id,
     providerId: Id,
     title: Type.String(),
+    startsAt: Type.Optional(described(Time, "The start of the work.")),
     status: StatusSchema,
     amount: Type.Integer({
       description:
@@ -51,6 +75,12 @@ export const BillSchema = Type.Object(
       description:
         "The payment reference. Put it in the text of the bank transfer, so that importing the bank statement marks the bill as paid.",
     }),
+    payments: Type.Optional(
+      Type.Array(BillPaymentSchema, {
+        description:
+          "What has paid the bill. It is included only in the list of bills, for a paid bill.",
+      }),
+    ),
     payee: Type.Optional(
       Type.Object(
         { holder: Type.String(), iban: Type.String() },
@@ -106,13 +136,20 @@ export const billActions = {
         Type.Array(Id, {
           minItems: 1,
           maxItems: 20,
-          description: "The bank debits that have paid the bill.",
+          description:
+            "The bank debits that have paid the bill. They may still wait for a decision.",
         }),
       ),
       isPaidInFull: Type.Optional(
         Type.Boolean({
           description:
             "True if nothing more is owed although the debits are less than the bill, as after a discount. It needs `transferIds`.",
+        }),
+      ),
+      discount: Type.Optional(
+        Type.Integer({
+          description:
+            "What the debits are less than the bill, in minor units and including tax. It confirms `isPaidInFull` if that is more than 5 % of the bill.",
         }),
       ),
       paidOn: Type.Optional(

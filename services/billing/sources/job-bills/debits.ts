@@ -1,5 +1,7 @@
 /** Pure helpers for matching the debits of a building's bank account with its open job bills. */
 import { type Line, outgoing } from "../../books/ledger/accounts.ts";
+import type { TransferDoc } from "../../documents/bank-files/model.ts";
+import type { BillDoc } from "./model.ts";
 
 export const MATCH_BILLS_JOB_KIND = "pair-bills";
 
@@ -18,6 +20,24 @@ export const listBillReferences = (text: string): string[] =>
     .replace(/\s/g, "")
     .toUpperCase()
     .match(/JOB[0-9A-F]{8}/g) ?? [];
+
+/**
+ * Returns whether a debit settles the bill without a question. Besides the amount, the debit must have the bill's
+ * reference, or no reference and the provider's IBAN. Otherwise an unrelated debit of the same amount would settle the
+ * bill, and the provider would stay unpaid. A debit with the reference may also have the agreed price, because it may be
+ * older than a decision that has reduced the bill.
+ */
+export function isExactPayment(
+  { amount, currency, day, iban, text }: TransferDoc,
+  bill: BillDoc,
+  payeeIban: string | undefined,
+): boolean {
+  if (currency !== bill.currency || day < bill.orderedOn) return false;
+  const references = listBillReferences(text);
+  return references.length > 0
+    ? references.includes(bill.reference) && [bill.amount, bill.price].includes(-amount)
+    : -amount === bill.amount && iban === payeeIban;
+}
 
 /**
  * Builds the job that matches the building's open bills with its bank debits.

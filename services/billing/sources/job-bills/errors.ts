@@ -1,4 +1,5 @@
 import { at, conflict, invalid } from "#backbone/basics";
+import { type Money, toDecimalString } from "#shared/money";
 
 export const BillNotOpenError = conflict(
   "BILL_NOT_OPEN",
@@ -7,6 +8,12 @@ export const BillNotOpenError = conflict(
 export const BillNotDebitedError = conflict(
   "BILL_NOT_DEBITED",
   "Which debits have paid the bill? Send transferIds from GET /job-bills/{id}/debits whose unused amounts cover it (or add isPaidInFull after a discount), or paidOn if no statement reaches the day of the payment.",
+);
+export const BillDiscountError = conflict(
+  "BILL_DISCOUNT_UNUSUAL",
+  (missing: Money) =>
+    `The debits are ${toDecimalString(missing)} ${missing.currency} less than the bill, which is more than a usual discount. Choose other debits, or confirm with ${missing.amount} as discount.`,
+  (missing) => ({ conflicts: [missing] }),
 );
 export const BillPaymentDayError = invalid(
   "BILL_PAYMENT_DAY",

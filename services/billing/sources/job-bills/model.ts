@@ -21,6 +21,8 @@ export interface BillDoc extends ResourceDoc {
   /** The service provider's user id, or null if they have deleted their user account. */
   providerUserId: string | null;
   title: string;
+  /** The start of the work, in ISO 8601. Absent in bills from releases up to 2.0.0. */
+  startsAt?: string;
   status: StateOf<typeof billStates>;
   amount: number;
   /** The agreed price, before any decision or cancellation. Absent in bills from releases up to 1.9.0. */
@@ -112,6 +114,7 @@ export function applyJobEventToBill(
   const amount = computeCost(jobEvent);
   const after: BillDoc = revise(bill, now, {
     jobVersion: jobEvent.version,
+    startsAt: jobEvent.startsAt,
     price: jobEvent.amount,
     isDisputed: jobEvent.to === "disputed",
     ...(amount !== undefined && { amount, costOn: today }),

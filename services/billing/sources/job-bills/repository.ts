@@ -1,6 +1,8 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
-import { declareCollection } from "#shared/mongo/collection";
+import { type DbOrTx, declareCollection } from "#shared/mongo/collection";
+import { payoutAccounts } from "../payouts/repository.ts";
+import type { PayoutAccountDoc } from "../payouts/run.ts";
 import type { BillDoc } from "./model.ts";
 
 export const jobBills = declareCollection<BillDoc>("job_bills");
@@ -21,6 +23,17 @@ export async function ensureBillIndexes(db: Db): Promise<void> {
       partialFilterExpression: { overpaid: { $gt: 0 } },
     },
   ]);
+}
+
+/** Returns a function that gives the bank account of the provider of one of these bills. */
+export async function loadPayees(
+  source: DbOrTx,
+  bills: readonly BillDoc[],
+): Promise<(bill: BillDoc) => PayoutAccountDoc | undefined> {
+  const $in = bills.flatMap(({ providerUserId }) => providerUserId ?? []);
+  const payees =
+    $in.length > 0 ? await payoutAccounts(source).find({ _id: { $in } }).toArray() : [];
+  return ({ providerUserId }) => payees.find(({ _id }) => _id === providerUserId);
 }
 
 export const saveBill = (tx: Tx<"billing">, { _id, ...fields }: BillDoc) =>

@@ -105,6 +105,10 @@ const REVERSAL_WORDS =
 export const isReversal = (kind = ""): boolean =>
   REVERSAL_WORDS.test(fold(kind.slice(0, 60)));
 
+/** Returns true if a payment's text has a word such as `Storno`. That proves nothing, because anybody can write it. */
+export const mentionsReversal = (text: string): boolean =>
+  REVERSAL_WORDS.test(fold(text.slice(0, 500)));
+
 const COLLECTIVE_WORDS =
   /sammel|collective|\((?:[a-z ]{1,20}: )?(?:[2-9]|[1-9]\d\d?)(?:\)| \/)/;
 

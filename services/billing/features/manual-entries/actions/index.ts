@@ -1,2 +1,3 @@
+export * from "./confirm-transfer.ts";
 export * from "./items.ts";
 export * from "./receipts.ts";

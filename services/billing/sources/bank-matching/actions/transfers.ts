@@ -1,7 +1,5 @@
 import type { Tx } from "#backbone";
-import { checkVersion, NotFoundError } from "#backbone/basics";
-import { isManagerOf } from "#shared/actor";
-import type { PayloadOf } from "#shared/contract";
+import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { save } from "#shared/mongo/save";
@@ -26,15 +24,15 @@ import {
   findSettings,
   type ManagedChange,
 } from "../../../documents/invoices/repository.ts";
-import { findRecordedCredit, type TransferPart } from "../matching.ts";
-import {
-  filterNearbyPayments,
-  isSameRecordedMoney,
-  loadRecordedPayments,
-} from "../recorded-payments.ts";
+import { findRecord } from "../compare.ts";
+import { applyDecision, loadManagedTransfer, publishDecision } from "../decide.ts";
+import { assign, bookAsCash, bookReturn, confirm } from "../decisions.ts";
+import type { TransferPart } from "../matching.ts";
+import { loadOutstandingRecords } from "../outstanding.ts";
 import { couldReverse } from "../returns.ts";
 import { loadSuggestions } from "../suggest.ts";
-import { TransferBooker } from "../transfer-booker.ts";
+import type { TransferBooker } from "../transfer-booker.ts";
+import { undoAndSave } from "../undo.ts";
 
 export const listTransfers = implement(
   "billing.listTransfers",
@@ -44,63 +42,6 @@ export const listTransfers = implement(
     return findPage(transfers(store.db), filter, params, viewTransfer);
   },
 );
-
-/**
- * Loads a transfer that the actor wants to decide about, and checks the actor's permission and the transfer's version.
- * @throws NotFoundError, VersionMismatchError
- * @throws TransferSettledError if the transfer is a payout from the payment provider
- */
-async function loadManagedTransfer(
-  tx: Tx<"billing">,
-  { id, actor, ifMatch }: ManagedChange,
-): Promise<TransferDoc> {
-  const transfer = await transfers(tx).findOne({ _id: id });
-  if (!transfer || !isManagerOf(actor, transfer.buildingId))
-    throw new NotFoundError("The transfer");
-  checkVersion(transfer, ifMatch);
-  if (transfer.payoutId) throw new TransferSettledError(transfer.status);
-  return transfer;
-}
-
-type Decision = PayloadOf<"transfer.decided">["decision"];
-
-function publishDecision(
-  tx: Tx<"billing">,
-  transfer: TransferDoc,
-  decision: Decision,
-): void {
-  const { _id: transferId, buildingId, day, amount, currency } = transfer;
-  tx.publish("transfer.decided", {
-    buildingId,
-    transferId,
-    day,
-    amount,
-    currency,
-    decision,
-  });
-}
-
-/**
- * Executes a manager's decision about a transfer that is not matched yet, saves the result and publishes
- * `transfer.decided`.
- * @throws NotFoundError, VersionMismatchError, TransferSettledError
- */
-async function applyDecision(
-  tx: Tx<"billing">,
-  decision: Decision,
-  request: ManagedChange,
-  execute: (booker: TransferBooker, transfer: TransferDoc) => Promise<void>,
-) {
-  const transfer = await loadManagedTransfer(tx, request);
-  if (!["open", "ignored", "outgoing"].includes(transfer.status))
-    throw new TransferSettledError(transfer.status);
-  const booker = new TransferBooker(tx);
-  booker.transfers.load([transfer]);
-  await execute(booker, transfer);
-  await booker.save();
-  publishDecision(tx, transfer, decision);
-  return viewTransfer(booker.transfers.get(request.id));
-}
 
 /**
  * Checks that the transfer can pay the invoice, and loads the invoice into the account book, which is the in-memory
@@ -141,22 +82,12 @@ export const matchTransfer = implement(
         const amount = await loadAvailableAmount(tx, transfer);
         const parts = [{ accountId, amount, invoiceIds: [invoiceId] }];
         const settings = await findSettings(tx, transfer.buildingId);
-        const recordedPayments = await loadRecordedPayments(
-          tx,
-          accountBook,
-          settings,
-          [transfer],
-          [accountId],
-        );
-        const duplicate = findRecordedCredit(
-          transfer,
-          parts,
-          [accountBook.getDebt(invoiceId)],
-          recordedPayments,
-        );
-        if (typeof duplicate === "object")
-          await booker.confirm(id, [duplicate.samePayment]);
-        else booker.assign(id, parts);
+        const record = findRecord(transfer, await loadOutstandingRecords(tx, settings), {
+          accountIds: [accountId],
+          namedInvoices: [accountBook.getDebt(invoiceId)],
+        });
+        if (typeof record === "object") await confirm(booker, id, [record]);
+        else assign(booker, id, parts);
       }),
     ),
 );
@@ -199,34 +130,7 @@ export const assignTransfer = implement(
         );
         for (const part of parts)
           await checkPart(tx, booker, transfer, { ...part, actor });
-        booker.assign(id, parts);
-      }),
-    ),
-);
-
-export const confirmTransfer = implement(
-  "billing.confirmTransfer",
-  ({ params: { id, recordedIds }, actor, ifMatch, store }) =>
-    store.inTransaction((tx) =>
-      applyDecision(tx, "confirm", { id, actor, ifMatch }, async (booker, transfer) => {
-        const settings = await findSettings(tx, transfer.buildingId);
-        const nearbyPayments = filterNearbyPayments(
-          transfer,
-          await loadRecordedPayments(tx, booker.accountBook, settings, [transfer]),
-        );
-        const chosenPayments = nearbyPayments.filter((payment) =>
-          recordedIds.includes(payment.id),
-        );
-        const hasOverlap = chosenPayments.some((a) =>
-          chosenPayments.some((b) => a !== b && isSameRecordedMoney(a.id, b.id)),
-        );
-        if (chosenPayments.length < new Set(recordedIds).size || hasOverlap)
-          throw new NotFoundError("The recorded payment");
-        if (
-          chosenPayments.reduce((sum, { amount }) => sum + amount, 0) !== transfer.amount
-        )
-          throw new TransferAmountError("the recorded payments add up to another amount");
-        await booker.confirm(id, chosenPayments);
+        assign(booker, id, parts);
       }),
     ),
 );
@@ -246,7 +150,7 @@ export const returnTransfer = implement(
             "a debit takes back a credit that was not taken back yet, with at most the bank's fee on top",
           );
         booker.transfers.load([credit]);
-        await booker.bookReturn(id, creditId);
+        await bookReturn(booker, id, creditId);
       }),
     ),
 );
@@ -256,7 +160,7 @@ export const bookTransferAsCash = implement(
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
       applyDecision(tx, "cash", { id, actor, ifMatch }, async (booker) =>
-        booker.bookAsCash(id),
+        bookAsCash(booker, id),
       ),
     ),
 );
@@ -287,7 +191,7 @@ export const releaseTransfer = implement(
     store.inTransaction(async (tx) => {
       const { status } = await loadManagedTransfer(tx, { id, actor, ifMatch });
       if (status === "new" || status === "open") throw new TransferOpenError();
-      const transfer = await TransferBooker.undoAndSave(tx, id);
+      const transfer = await undoAndSave(tx, id);
       publishDecision(tx, transfer, "release");
       return viewTransfer(transfer);
     }),
@@ -302,8 +206,8 @@ export const keepTransfer = implement(
       // must undo its booking.
       if (transfer.doubt?.reason === "booked_twice")
         throw new BookedElsewhereError(transfer.doubt.buildingName);
-      if (!transfer.doubt) return viewTransfer(transfer);
-      return viewTransfer(await save(tx, transfers, transfer, { doubt: null }));
+      const changes = transfer.doubt ? { doubt: null } : { isSeparate: true };
+      return viewTransfer(await save(tx, transfers, transfer, changes));
     }),
 );
 
