@@ -2,6 +2,7 @@
 import { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "@jest/globals";
+import { ROOT } from "#harness/root";
 import { compile, configFor, makeScratch } from "../support/compiler.ts";
 
 const MARK = /@ts-expect-error (TS\d+)/;
@@ -22,7 +23,9 @@ it("invalid event names, payloads, action names and params cause the expected co
       lines.map((line) => line.replace(MARK, "$1")).join("\n"),
     );
   }
-  writeFileSync(join(scratch, "tsconfig.json"), configFor(["./*.ts"]));
+  // The code that all domains share calls an action of the residency service.
+  const residency = join(ROOT, "services/residency/contract.ts");
+  writeFileSync(join(scratch, "tsconfig.json"), configFor(["./*.ts", residency]));
   const found = compile(scratch)
     .split(/\n(?! )/)
     .filter(Boolean)

@@ -100,7 +100,7 @@ function findOriginal(
 const findEventType = ({ outbox, inbox, deadLetter }: EventTrace): string | undefined =>
   outbox[0]?.eventType ?? inbox?.eventType ?? deadLetter?.eventType;
 
-interface Publication {
+export interface Publication {
   state: "published" | "delayed" | "pending" | "unroutable" | "failed" | "unknown";
   at: string | null;
   reason: string | null;

@@ -42,8 +42,8 @@ const tickets = await setUpService(schema, {
   },
 });
 const ann = newResident(buildingId, unitId);
-const report = (fields = {}) =>
-  tickets.as(ann)("tickets.create", {
+const report = (fields = {}, reporter = ann) =>
+  tickets.as(reporter)("tickets.create", {
     unitId,
     category: "plumbing",
     title: "A tap",
@@ -52,9 +52,10 @@ const report = (fields = {}) =>
   });
 
 it("a migration removes the hidden data from a stored attachment", async () => {
-  const { id } = await report();
+  const bea = newResident(buildingId, unitId);
+  const { id } = await report({}, bea);
   const sha256 = hash("sha256", PNG);
-  const photo = await tickets.as(ann)(
+  const photo = await tickets.as(bea)(
     "tickets.createAttachment",
     { id, name: "tap.png", sha256 },
     { stream: Readable.from([PNG]) },
@@ -62,7 +63,7 @@ it("a migration removes the hidden data from a stored attachment", async () => {
   await makeDirty(tickets, "attachments", photo.id);
   await cleanStoredFiles(tickets, "tickets", attachmentCleaning);
   expect(await readStoredFile(tickets, photo.id)).toEqual(PNG);
-  expect((await tickets.as(ann)("tickets.listAttachments", { id })).items).toMatchObject([
+  expect((await tickets.as(bea)("tickets.listAttachments", { id })).items).toMatchObject([
     { bytes: PNG.length, sha256 },
   ]);
 });
