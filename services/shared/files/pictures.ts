@@ -98,7 +98,7 @@ export async function convertLogo(content: Buffer): Promise<Buffer> {
  * Returns a picture's metadata, or undefined if its header is damaged. It reads only the header, so even a huge picture
  * is not decompressed.
  */
-export const readMetadata = async (content: Buffer): Promise<Metadata | undefined> =>
-  loadSharp()(content, { limitInputPixels: false, failOn: "none" })
-    .metadata()
-    .catch(() => undefined);
+export const readMetadata = (content: Buffer): Promise<Metadata | undefined> =>
+  Promise.try(() =>
+    loadSharp()(content, { limitInputPixels: false, failOn: "none" }).metadata(),
+  ).catch(() => undefined);
