@@ -48,12 +48,10 @@ const nodeRuntime = {
   leaveTestCode() {},
 };
 
-/** Returns a function that undoes all later changes of the global variables. */
+/** Returns a function that restores the global variables. New ones stay, because a shared package may have added them. */
 function saveGlobals() {
   const saved = Object.getOwnPropertyDescriptors(globalThis);
   return () => {
-    for (const key of Object.keys(globalThis))
-      if (!Object.hasOwn(saved, key)) delete globalThis[key];
     delete globalThis[Symbol.for("EVENT_HANDLERS")];
     Object.defineProperties(globalThis, saved);
   };
