@@ -251,8 +251,8 @@ describe("authorization matrix", () => {
       const { rest, buildingId } = house;
       const [admin, path] = [house.as("admin"), `/buildings/${buildingId}`];
       const { affected } = (await admin.get(`${path}/retirement-preview`)).body;
+      // The rule holds at once, so the tests don't wait until the services have removed the building's many people.
       await rest.ok(200, admin.post(`${path}/retire`, { affected }));
-      await rest.settled();
     });
 
     it.each(writes.map((route) => [`${route.method} ${route.path}`, route] as const))(
