@@ -76,6 +76,9 @@ describe("Markdown pages", () => {
       ]),
     ));
 
+  it("no page is empty", () =>
+    expect(pages.filter((page) => read(page).trim() === "")).toEqual([]));
+
   it("every link points to an existing file and heading", () =>
     expect(findInvalid(listLinks, isValidLink)).toEqual([]));
 
