@@ -10,7 +10,7 @@ import { continueTrace, deriveEventMeta } from "../base/telemetry/propagation.ts
 import { withSpan } from "../base/telemetry/span.ts";
 import { rethrowFromApplication } from "../base/util/errors/origin.ts";
 import { isolateContext } from "../base/util/process/async-context.ts";
-import { openTx } from "../outbox/tx.ts";
+import { openCommonTx, openTx } from "../outbox/tx.ts";
 import { erasePerson } from "./erase-person.ts";
 import { copyForHandler, type EventHandler, type EventWithTx } from "./handler.ts";
 import { HandlerTimeout } from "./handler-timeout.ts";
@@ -51,6 +51,7 @@ export async function runHandlers(
     afterCommitHooks.push(onCommitted);
     return { event: copyForHandler(event), tx };
   };
+  const commonOptions = backbone.transactionOptions(service, {});
   attempt.isShared = isShared;
   if (isShared) attempt.batch = new Batch();
   const timeout = new HandlerTimeout(abort, isShared);
@@ -67,7 +68,7 @@ export async function runHandlers(
       attempt.batch?.beginMember(firstItem.handler);
       const run = new CallbackRun(attempt);
       const eventsWithTx = group.map((item) => toEventWithTx(item, run)) as EventsWithTx;
-      const [{ tx }] = eventsWithTx;
+      const tx = openCommonTx(eventsWithTx, commonOptions);
       const handle = () => runHandler(context, firstItem, eventsWithTx, abort.signal);
       await isolateContext(() => runInScope({ tx, run }, handle)).catch(
         rethrowFromApplication,

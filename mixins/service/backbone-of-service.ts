@@ -44,17 +44,18 @@ export const createTools = (service: Service): ServiceTools<never> => ({
 
 /**
  * Builds the metadata for the events that a call publishes: its request id, user and trace. The user is
- * `system:{service}` if there is no call, or if the option `actorOf` returns no user. Without a call, the
- * events of a job continue the job's request.
+ * `system:{service}` if there is no call, or if the option `actorOf` returns no user. The events of a job continue the
+ * job's request, whether or not the job passes its `ctx`.
  */
 export function buildCause(service: Service, ctx: Context | null | undefined): EventMeta {
   const serviceActorId = `system:${normalizeServiceName(service)}`;
   const { actorOf, metaKeys, headerKeys, openTelemetry } = getBackbone(service).settings;
   const traceparent =
     readTraceparent(openTelemetry) ?? toHeaderValue(getField(ctx?.meta, "traceparent"));
+  const backgroundCause = findBackgroundRun()?.cause;
   if (!ctx)
     return {
-      ...findBackgroundRun()?.cause,
+      ...backgroundCause,
       actorId: serviceActorId,
       ...(traceparent && { traceparent }),
     };
@@ -67,6 +68,7 @@ export function buildCause(service: Service, ctx: Context | null | undefined): E
       toHeaderValue(formatId(getField(meta, "correlationId"))) ??
       toHeaderValue(requestID) ??
       ctx.id,
+    ...(backgroundCause?.causationId && { causationId: backgroundCause.causationId }),
     actorId: actorOf(ctx) ?? serviceActorId,
     ...(traceparent && { traceparent }),
     ...(context && { context }),

@@ -15,6 +15,7 @@ import { continueBackgroundRun } from "../base/telemetry/background-run.ts";
 import { isServiceUnavailable } from "../base/util/errors/failure.ts";
 import { rethrowFromBackbone } from "../base/util/errors/origin.ts";
 import { getField } from "../base/util/values/get-field.ts";
+import type { IdempotencyMeta } from "../idempotency.mixin.ts";
 import { watchMerge } from "../outbox/input-guard.ts";
 import { markIfRepeated, receiveRepeatedMark } from "../outbox/repeated-calls.ts";
 import type { Tx } from "../outbox/tx.ts";
@@ -94,6 +95,10 @@ export const guardCalls =
     return delayedCall ?? call();
   };
 
+/** With `{ meta: ctx.meta }`, a call passes its caller's key, which applies only to the caller. */
+const hasOwnKey = ({ idempotencyKey, $idempotencyOf }: IdempotencyMeta): boolean =>
+  Boolean(idempotencyKey) && idempotencyKey !== $idempotencyOf?.key;
+
 /** Makes `this.actions.name()` join the running transaction, unless the call passes an idempotency key that it honours. */
 export function joinOwnActions(service: Service): void {
   const honoursKeys = getField(service.schema, "idempotent") === true;
@@ -102,11 +107,7 @@ export function joinOwnActions(service: Service): void {
     const callSeparately = guardCalls((_, params, options) => action(params, options));
     actions[name] = (params, options) => {
       const run = findRun(getScope().tx);
-      if (
-        !run ||
-        run.hasSucceeded ||
-        (honoursKeys && getField(options?.meta, "idempotencyKey"))
-      )
+      if (!run || run.hasSucceeded || (honoursKeys && hasOwnKey(options?.meta ?? {})))
         return callSeparately(`${service.fullName}.${name}`, params, options);
       const continued = continueBackgroundRun(options);
       // The cache must not get uncommitted data, and Moleculer's retry policy would write twice.

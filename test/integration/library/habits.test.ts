@@ -6,6 +6,8 @@ import { Errors } from "moleculer";
 import DbService from "moleculer-db";
 import { consumerMixin, idempotencyMixin, jobsMixin, outboxMixin } from "#backbone";
 import { OutboxAdapter } from "#backbone/db";
+import { isolate } from "#backbone/testing";
+import { testServers } from "#harness/servers";
 import { waitFor } from "#harness/waits";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround, waitForDeadLetter } from "./ground.ts";
@@ -104,6 +106,61 @@ describe("the context of handlers and jobs", () => {
     await expect(
       broker.call("orders.place", {}, { headers: { "x-region": {} } }),
     ).rejects.toThrow(/ctx.headers.x-region/);
+  });
+
+  it("a job's events name the event that led to the job, and an action that joins the work for several tenants names none of them", async () => {
+    const label = {
+      kind: "label",
+      run(_, { ctx }) {
+        return this.transaction(ctx, async (tx) => tx.publish("label.printed", {}));
+      },
+    };
+    const shipping = {
+      name: "shipping",
+      mixins: [consumerMixin(), jobsMixin({ kinds: [label] })],
+      actions: {
+        ship(ctx) {
+          return this.transaction(ctx, async (tx) => tx.publish("order.shipped", {}));
+        },
+      },
+      consumes: {
+        "order.placed": {
+          lingerMs: 10_000,
+          async handleAll(arrivals) {
+            for (const { tx } of arrivals) {
+              await this.actions.ship();
+              await tx.schedule({ kind: "label", data: {} });
+            }
+          },
+        },
+      },
+    };
+    const { mongoUrl } = testServers();
+    const app = await isolate([orders(), shipping], { mongoUrl, metaKeys: ["tenant"] });
+    defer(() => app.stop());
+    for (const tenant of ["elm", "oak"])
+      await app.call("orders.place", {}, { meta: { tenant } });
+    await app.settled();
+    // This is how jobs with `endTogether` store their results.
+    const ship = () => app.broker.getLocalService("shipping").actions.ship();
+    await Promise.all(
+      ["elm", "oak"].map((tenant) =>
+        app.broker.backbone
+          .store("shipping", { context: { tenant } })
+          .inSharedTransaction(tenant, ship, { group: "end", lingerMs: 10 }),
+      ),
+    );
+    const [elm, oak] = await app.service("orders").published();
+    const rows = await app.service("shipping").db.collection("outbox").find().toArray();
+    expect(
+      rows
+        .map(({ eventType, meta }) => [eventType, meta.context?.tenant, meta.causationId])
+        .sort(),
+    ).toEqual([
+      ["label.printed", "elm", elm.eventId],
+      ["label.printed", "oak", oak.eventId],
+      ...Array(3).fill(["order.shipped", undefined, undefined]),
+    ]);
   });
 
   it("shows each run to middlewares and each counted failure to errorHandler, neither of which can hide a failure", async () => {
@@ -391,6 +448,17 @@ describe("an action that is called from a transaction or a handler", () => {
     for (const _ of [1, 2])
       await near.transaction(null, () => call().then(fail)).catch(() => {});
     expect(await count("near", "own key")).toBe(1);
+  });
+
+  it("this.actions joins if its meta has only the caller's key", async () => {
+    scripts.set("passes meta", function (ctx) {
+      return this.transaction(ctx, () =>
+        this.actions.narrow({ id: "inherited key" }, { meta: ctx.meta }),
+      );
+    });
+    const meta = { idempotencyKey: "inherited" };
+    await broker.call("near.add", { id: "passes meta" }, { meta });
+    expect(await count("near", "inherited key")).toBe(1);
   });
 
   it("calls under retry: false and from afterCommit may write", async () => {
