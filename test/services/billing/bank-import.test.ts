@@ -402,6 +402,21 @@ describe("payments that a manager recorded manually", () => {
     ]);
   });
 
+  it("the check leads to a credit of an earlier month once the statements have passed the receipt", async () => {
+    const { id: buildingId, charge, upload } = await openHouse();
+    const [first, second] = [await charge(2_500), await charge(2_500)];
+    const [credit] = await upload(entry(25, { day, text: first.reference }));
+    await clock.advance(1_000);
+    await call("billing.createReceipt", { ...receipt, id: second.id, day: "2026-04-20" });
+    const check = () =>
+      call("billing.checkPeriod", { id: buildingId, until: "2026-04-30" });
+    expect((await check()).unconfirmed).toMatchObject([{ transfers: [] }]);
+    await upload(entry(-5, { day: "2026-04-30" }));
+    expect((await check()).unconfirmed).toMatchObject([
+      { transfers: [{ id: credit.id }] },
+    ]);
+  });
+
   it("a debit whose text speaks of a reversal waits only if it fits a payment", async () => {
     const { charge, upload } = await openHouse();
     const { number } = await charge(2_500);

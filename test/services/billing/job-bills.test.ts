@@ -273,6 +273,91 @@ describe("a debit that may pay an open bill", () => {
     expect((await oak.importDebits(0, ...rows))[1].status).toBe("outgoing");
   });
 
+  describe("in buildings that share the account", () => {
+    async function openHouses() {
+      const [elm, oak] = [await openHouseWithBill(), await openHouseWithBill()];
+      await oak.asManager("billing.updateBillingSettings", {
+        id: oak.id,
+        iban: elm.iban,
+      });
+      return [elm, oak];
+    }
+
+    it("is not asked about after the answer, and is named again if that is undone", async () => {
+      const [elm, oak] = await openHouses();
+      const row = `-294.00,,${IBAN},Invoice 17`;
+      const [{ id }] = await elm.importDebits(0, row);
+      await elm.bill.settle({ transferIds: [id], isPaidInFull: true });
+      const [copy] = await oak.importDebits(0, row);
+      expect([copy.status, (await oak.check()).unconfirmed]).toEqual(["outgoing", []]);
+      await elm.bill.reopen();
+      expect((await oak.check()).unconfirmed).toMatchObject([
+        { transfers: [{ id: copy.id }] },
+      ]);
+    });
+
+    it("keeps waiting if the other building has called it an expense, or has used only a part", async () => {
+      const [elm, oak] = await openHouses();
+      const row = `-600.00,,${IBAN},Invoices 17 and 18`;
+      const [[{ id }]] = [await elm.importDebits(0, row), await oak.importDebits(0, row)];
+      await elm.asManager("billing.ignoreTransfer", { id });
+      await elm.bill.settle({ transferIds: [id] });
+      expect(await oak.importDebits(0, row)).toMatchObject([{ status: "open" }]);
+    });
+
+    it("settles only one of their equal bills", async () => {
+      const [elm, oak] = await openHouses();
+      const row = `-120.00,,${IBAN},Invoice 17`;
+      for (const house of [elm, oak]) {
+        await house.bill.deliver("completed", "cancelled", 6, 30_000);
+        await house.importDebits(0, row);
+      }
+      const bills = [await elm.completeJob(12_000), await oak.completeJob(12_000)];
+      expect([await bills[0].get(), await bills[1].get()]).toMatchObject([
+        { status: "paid" },
+        { status: "open" },
+      ]);
+    });
+  });
+
+  it.each(["open", "marked as paid"])(
+    "leaves a bill that is %s to the debit with its reference, if it has only the IBAN",
+    async (state) => {
+      const { bill, completeJob, importDebits, balances } = await openHouseWithBill();
+      const other = await completeJob();
+      if (state !== "open") for (const each of [bill, other]) await each.settle();
+      await importDebits(
+        0,
+        `-300.00,,${IBAN},Invoice 18`,
+        `-300.00,,${IBAN},${bill.reference}`,
+      );
+      expect(await balances()).toEqual({ outgoing: 60_000, bank: -60_000 });
+    },
+  );
+
+  it("settles one bill, even if it has become an expense twice", async () => {
+    const { bill, completeJob, importDebits, asManager } = await openHouseWithBill();
+    const other = await completeJob();
+    const [{ id }] = await importDebits(0, `-300.00,,${IBAN},Invoice 17`);
+    await asManager("billing.releaseTransfer", { id });
+    await asManager("billing.ignoreTransfer", { id });
+    expect([await bill.get(), await other.get()]).toMatchObject([
+      { status: "paid" },
+      { status: "open" },
+    ]);
+  });
+
+  it("is named for a bill that came after it was called an expense", async () => {
+    const { completeJob, importDebits, asManager, check } = await openHouseWithBill();
+    const [{ id }] = await importDebits(0, `-98.00,,${IBAN},Invoice 18`);
+    await asManager("billing.ignoreTransfer", { id });
+    await billing.clock.advance(1_000);
+    const later = await completeJob(10_000);
+    expect((await check()).unconfirmed).toMatchObject([
+      { record: { id: later.id }, transfers: [{ id }] },
+    ]);
+  });
+
   it("needs a confirmation if it is less than the bill by more than a usual discount", async () => {
     const { bill, importDebits } = await openHouseWithBill();
     const [{ id }] = await importDebits(0, "-5.00,The bank,,Fee");

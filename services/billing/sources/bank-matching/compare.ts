@@ -27,12 +27,20 @@ export const countDaysApart = (a: { day: string }, b: { day: string }): number =
 export const hasSameDirection = (transfer: TransferDoc, candidate: Candidate): boolean =>
   candidate.currency === transfer.currency && candidate.amount * transfer.amount > 0;
 
+const wordsByParty = new WeakMap<TransferDoc | Candidate, string[]>();
+/** Splits a name only once, because each transfer is compared with each candidate. */
+const getWords = (party: TransferDoc | Candidate, name: string): string[] =>
+  wordsByParty.getOrInsertComputed(party, () => splitName(name));
+
 /** Returns whether the transfer has the party's name. An export without a column for names has it in the text. */
-function hasName({ name, text }: TransferDoc, partyName: string | undefined): boolean {
+function hasName(transfer: TransferDoc, candidate: Candidate): boolean {
+  const [{ name, text }, { partyName }] = [transfer, candidate];
   if (!partyName) return false;
-  if (name) return isSameName(name, partyName);
-  const [words, textWords] = [splitName(partyName), splitName(text)];
-  return words.length > 0 && words.every((word) => textWords.includes(word));
+  const words = getWords(candidate, partyName);
+  const transferWords = getWords(transfer, name || text);
+  const commonCount = words.filter((word) => transferWords.includes(word)).length;
+  if (name) return (commonCount > 0 || words.length === 0) && isSameName(name, partyName);
+  return words.length > 0 && commonCount === words.length;
 }
 
 const canCompareParties = (
@@ -81,7 +89,7 @@ function compareWithReceipt(
 /** The signs are a bill's reference, the other party's IBAN or name, and the amount, unless it is a stranger's. */
 function compareSigns(transfer: TransferDoc, candidate: Candidate): Likeness {
   const { amount, iban, text } = transfer;
-  const { reference = "", ibans = [], partyName } = candidate;
+  const { reference = "", ibans = [] } = candidate;
   const { isEqual, canConfirm, canConfirmByParty, isNear } = measure(transfer, candidate);
   if (listBillReferences(text).includes(reference))
     return canConfirm ? "same" : "possible";
@@ -89,7 +97,7 @@ function compareSigns(transfer: TransferDoc, candidate: Candidate): Likeness {
   // The debit for the sum of a payout run has no IBAN.
   const hasRecipient = hasIban || (iban === null && candidate.isTotal);
   if (canConfirmByParty && amount < 0 && hasRecipient) return "same";
-  if (hasIban || hasName(transfer, partyName)) return "possible";
+  if (hasIban || hasName(transfer, candidate)) return "possible";
   return isEqual && (isNear || !canCompareParties(transfer, candidate))
     ? "possible"
     : "other";

@@ -11,6 +11,7 @@ import {
 } from "../../documents/bank-files/model.ts";
 import { transfers } from "../../documents/bank-files/repository.ts";
 import {
+  getBookedAmount,
   loadBuildingsWithSameIban,
   loadCopies,
 } from "../../documents/bank-files/shared-account.ts";
@@ -21,6 +22,7 @@ import {
   buildCandidateFilter,
   settleManually,
 } from "../job-bills/settle-manually.ts";
+import { loadUnusedAmounts } from "../job-bills/unused-debits.ts";
 import { buildMatchJob } from "./match-job.ts";
 import { TransferBooker } from "./transfer-booker.ts";
 
@@ -85,14 +87,21 @@ export async function applyDecision(
 
 /**
  * Passes on to the buildings that share the bank account what a debit was, so that their managers are not asked again.
- * Their waiting copies become expenses, or reversals if the debit has reversed a credit.
+ * Their waiting copies become expenses, or reversals if the debit has reversed a credit. A copy keeps waiting while a
+ * part of the debit is unused. The answer "expense" is not passed on, because it says nothing about their records.
  */
 async function shareAnswer(tx: Tx<"billing">, debit: TransferDoc): Promise<void> {
   if (debit.amount > 0) return;
   const settings = await findSettings(tx, debit.buildingId);
   const otherBuildings = await loadBuildingsWithSameIban(tx, settings);
-  for (const copy of (await loadCopies(tx, otherBuildings, [debit]))(debit)) {
-    if (copy.status !== "open" || !isQuestioned(copy)) continue;
+  const listCopies = await loadCopies(tx, otherBuildings, [debit]);
+  const waitingCopies = listCopies(debit).filter(
+    (copy) => copy.status === "open" && isQuestioned(copy),
+  );
+  if (waitingCopies.length === 0) return;
+  const getUnused = await loadUnusedAmounts(tx, [debit], listCopies);
+  if (!debit.pairId && getUnused(debit) > getBookedAmount(debit)) return;
+  for (const copy of waitingCopies) {
     const booker = new TransferBooker(tx);
     booker.transfers.load([copy]);
     if (debit.pairId) {
@@ -119,6 +128,7 @@ export async function settleWithWaitingDebits(
     publishDecision(tx, debit, "ignore");
   }
   await booker.save();
+  const paidBill = await settleManually(tx, bill, payment);
   for (const debit of debits) await shareAnswer(tx, booker.transfers.get(debit._id));
-  return settleManually(tx, bill, payment);
+  return paidBill;
 }

@@ -7,10 +7,13 @@ import type { TransferDoc } from "../../documents/bank-files/model.ts";
 import { statements, transfers } from "../../documents/bank-files/repository.ts";
 import {
   loadBuildingsWithSameIban,
+  loadCopies,
   loadUnbookedAmounts,
 } from "../../documents/bank-files/shared-account.ts";
 import { findSettings } from "../../documents/invoices/repository.ts";
 import { bookPayoutsOnStatement } from "../connected-accounts/on-statement.ts";
+import { listBillReferences } from "../job-bills/debits.ts";
+import { loadUnusedAmounts } from "../job-bills/unused-debits.ts";
 import { bookReturn } from "./decisions.ts";
 import { loadEvidence } from "./load-evidence.ts";
 import { loadMentions } from "./load-mentions.ts";
@@ -73,10 +76,16 @@ export async function matchBatch(
   booker.transfers.load(newTransfers);
   const otherBuildings = await loadBuildingsWithSameIban(tx, settings);
   const getUnbookedAmount = await loadUnbookedAmounts(tx, otherBuildings, newTransfers);
+  const debits = newTransfers.filter(({ amount }) => amount < 0);
+  const listCopies = await loadCopies(tx, otherBuildings, debits);
+  const sharedDebits = debits.filter((debit) => listCopies(debit).length > 0);
+  const getUnused = await loadUnusedAmounts(tx, sharedDebits, listCopies);
+  const usedDebits = new Set(sharedDebits.filter((debit) => getUnused(debit) === 0));
   const { unbookedTransfers = [], bookedElsewhere = [] } = Object.groupBy(
     newTransfers,
     (transfer) =>
-      getUnbookedAmount(transfer) === Math.abs(transfer.amount)
+      getUnbookedAmount(transfer) === Math.abs(transfer.amount) &&
+      !usedDebits.has(transfer)
         ? "unbookedTransfers"
         : "bookedElsewhere",
   );
@@ -130,7 +139,13 @@ export async function matchBatch(
     return mentions ? bookCredit(batch, transfer, mentions) : bookDebit(batch, transfer);
   };
   const payouts = await bookPayoutsOnStatement(tx, credits);
-  for (const transfer of unbookedTransfers) {
+  // A debit with a bill's reference comes first, so that one with only the provider's IBAN can't take its bill.
+  const { referenced = [], others = [] } = Object.groupBy(
+    unbookedTransfers,
+    ({ amount, text }) =>
+      amount < 0 && listBillReferences(text).length > 0 ? "referenced" : "others",
+  );
+  for (const transfer of [...referenced, ...others]) {
     const payoutId = payouts.get(transfer._id);
     if (payoutId) booker.ignore(transfer._id, { payoutId });
     else await book(transfer);
@@ -140,7 +155,10 @@ export async function matchBatch(
     batch.questions.delete(transfer);
     await book(transfer);
   }
-  for (const [{ _id }, held] of batch.questions) booker.leaveOpen(_id, held);
+  for (const [transfer, held] of batch.questions) {
+    const isReversalElsewhere = listCopies(transfer).some(({ pairId }) => pairId);
+    booker.leaveOpen(transfer._id, isReversalElsewhere ? "reversal" : held);
+  }
   await booker.save();
   return true;
 }

@@ -11,7 +11,7 @@ import { type Candidate, isSameRecordedMoney, type OpenBill } from "./outstandin
 import { mayBeReversal } from "./returns.ts";
 import type { TransferBooker } from "./transfer-booker.ts";
 
-type Question = "recorded" | "bill";
+type Question = "recorded" | "bill" | "possible_reversal";
 
 export interface MatchBatch {
   booker: TransferBooker;
@@ -24,7 +24,7 @@ export interface MatchBatch {
   canBeMeant(debit: TransferDoc, candidate: Candidate): boolean;
   /** The ids of this building and of those that share its bank account. */
   buildingIds: string[];
-  /** The transfers that may be a record or pay a bill, and that are not decided yet. */
+  /** The transfers that may be a record, pay a bill or reverse a credit, and that are not decided yet. */
   questions: Map<TransferDoc, Question>;
   collectEvidence(credit: TransferDoc, mentions: Mentions): Evidence;
 }
@@ -106,7 +106,7 @@ export async function bookDebit(batch: MatchBatch, debit: TransferDoc): Promise<
   const bill = findBill(debit, batch.openBills.filter(canBeMeant));
   if (bill === "bill") return ask(batch, debit, bill);
   if (!bill && (await mayBeReversal(booker.tx, debit, batch.buildingIds)))
-    return booker.leaveOpen(debit._id, "possible_reversal");
+    return ask(batch, debit, "possible_reversal");
   // The job that matches bills settles the bill when this expense is saved.
   batch.openBills = batch.openBills.filter((other) => other !== bill);
   booker.ignore(debit._id);

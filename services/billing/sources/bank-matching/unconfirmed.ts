@@ -12,11 +12,20 @@ import {
   viewTransfer,
 } from "../../documents/bank-files/model.ts";
 import { transfers } from "../../documents/bank-files/repository.ts";
-import { loadBuildingsWithSameIban } from "../../documents/bank-files/shared-account.ts";
-import { addDays } from "../../documents/basics/days.ts";
+import {
+  loadBuildingsWithSameIban,
+  loadCopies,
+  type NeighbourBuilding,
+} from "../../documents/bank-files/shared-account.ts";
+import { addDays, toUtcDay } from "../../documents/basics/days.ts";
 import type { SettingsDoc } from "../../documents/invoices/settings.ts";
-import { loadUnusedAmounts } from "../job-bills/settle-manually.ts";
-import { compare, countDaysApart, hasSameDirection } from "./compare.ts";
+import { loadUnusedAmounts } from "../job-bills/unused-debits.ts";
+import {
+  compare,
+  countDaysApart,
+  hasSameDirection,
+  SAME_PAYMENT_DAYS,
+} from "./compare.ts";
 import {
   type Candidate,
   isSameRecordedMoney,
@@ -28,14 +37,22 @@ import {
 import { MAX_DIFFERENCES } from "./reconcile.ts";
 
 const MAX_LIKELY_TRANSFERS = 3;
-/** A transfer that was already imported, and is older than a record by more days than this, is last month's payment. */
+/** A transfer that was already imported, and is older than a record by more days than this, is usually last month's. */
 const SAME_MONTH_DAYS = 25;
 
-/** Returns the day and the time of import, of which a transfer must reach one to be the candidate. */
-const getBounds = ({ day, from, enteredAt }: Candidate) => ({
-  day: from ?? addDays(day, -SAME_MONTH_DAYS),
-  createdAt: enteredAt,
-});
+/** Returns the day and the time of import, of which a transfer must reach one unless it has the candidate's amount. */
+function getBounds({ day, from, bill, enteredAt }: Candidate) {
+  const [monthStart = ""] = [addDays(day, -SAME_MONTH_DAYS), bill?.orderedOn].sort();
+  return { day: from ?? monthStart, createdAt: enteredAt };
+}
+
+/** Returns whether a manager has said what the transfer is, at a time when the candidate could have been the answer. */
+function isAnswered(transfer: TransferDoc, { enteredAt, bill }: Candidate): boolean {
+  const { updatedAt } = transfer;
+  return (
+    updatedAt >= enteredAt || (bill !== undefined && toUtcDay(updatedAt) > bill.costOn)
+  );
+}
 
 function isLikely(transfer: TransferDoc, candidate: Candidate): boolean {
   const { status, amount, day, parts = [] } = transfer;
@@ -50,24 +67,28 @@ function isLikely(transfer: TransferDoc, candidate: Candidate): boolean {
   return compare(transfer, candidate) !== "other";
 }
 
-/** Loads the transfers that can still be one of the candidates, without those about which a manager has answered. */
+/**
+ * Loads the transfers that can still be one of the candidates.
+ * @returns also those among them about which a manager has decided that they are other money
+ */
 async function loadUnlinkedTransfers(
   tx: Tx<"billing">,
   buildingId: string,
+  neighbours: readonly NeighbourBuilding[],
   candidates: readonly Candidate[],
-): Promise<TransferDoc[]> {
+): Promise<{ unlinkedTransfers: TransferDoc[]; decidedTransfers: Set<TransferDoc> }> {
   const bounds = candidates.map(getBounds);
   const [firstDay = ""] = bounds.map(({ day }) => day).sort();
   const firstTime = new Date(Math.min(...bounds.map(({ createdAt }) => +createdAt)));
-  const unlinkedTransfers = await transfers(tx)
+  const amount = { $nin: candidates.map((candidate) => candidate.amount) };
+  const storedTransfers = await transfers(tx)
     .find({
       buildingId,
-      $nor: [{ day: { $lt: firstDay }, createdAt: { $lt: firstTime } }],
-      isSeparate: { $ne: true },
+      $nor: [{ day: { $lt: firstDay }, createdAt: { $lt: firstTime }, amount }],
       payoutId: { $exists: false },
       $or: [
-        { status: "open" },
-        { status: { $in: ["outgoing", "ignored"] }, held: { $ne: "elsewhere" } },
+        { status: { $in: ["open", "outgoing"] } },
+        { status: "ignored", held: { $ne: "elsewhere" } },
         {
           status: "matched",
           "parts.accountId": {
@@ -79,22 +100,28 @@ async function loadUnlinkedTransfers(
       ],
     })
     .toArray();
-  const getUnused = await loadUnusedAmounts(
-    tx,
-    unlinkedTransfers.filter(({ status }) => status === "outgoing"),
-  );
-  return unlinkedTransfers.filter((transfer) => {
-    const { status, amount } = transfer;
-    const unused = status === "outgoing" ? getUnused(transfer) : -amount;
-    // A debit that has paid one bill may pay another with its rest, whatever was answered.
-    if (unused !== -amount) return unused > 0;
-    return status === "open" || !isQuestioned(transfer);
-  });
+  const expenses = storedTransfers.filter(({ status }) => status === "outgoing");
+  const listCopies = await loadCopies(tx, neighbours, expenses);
+  const getUnused = await loadUnusedAmounts(tx, expenses, listCopies);
+  const isDecided = (transfer: TransferDoc): boolean => {
+    const { status, amount, isSeparate } = transfer;
+    // A debit that has paid one bill may pay another with its rest.
+    const hasRest = status === "outgoing" && getUnused(transfer) < -amount;
+    return status !== "open" && (isSeparate || (isQuestioned(transfer) && !hasRest));
+  };
+  return {
+    unlinkedTransfers: storedTransfers.filter(
+      (transfer) =>
+        transfer.status !== "outgoing" ||
+        (getUnused(transfer) > 0 && !listCopies(transfer).some(({ pairId }) => pairId)),
+    ),
+    decidedTransfers: new Set(storedTransfers.filter(isDecided)),
+  };
 }
 
 /**
  * Lists the outstanding records up to `until`, each with its likely transfers. An open bill or a later record is listed
- * only if it has a likely transfer.
+ * only if it has a likely transfer. The lines with likely transfers come first.
  */
 export async function listUnconfirmed(
   tx: Tx<"billing">,
@@ -105,9 +132,16 @@ export async function listUnconfirmed(
   const openBills = new Set<Candidate>(await loadOpenBills(tx, settings._id));
   const candidates = [...records, ...openBills];
   if (candidates.length === 0) return [];
-  const unlinkedTransfers = await loadUnlinkedTransfers(tx, settings._id, candidates);
-  const buildings = [settings, ...(await loadBuildingsWithSameIban(tx, settings))];
-  const buildingIds = buildings.map(({ _id }) => _id);
+  const { _id: buildingId } = settings;
+  const neighbours = await loadBuildingsWithSameIban(tx, settings);
+  const { unlinkedTransfers, decidedTransfers } = await loadUnlinkedTransfers(
+    tx,
+    buildingId,
+    neighbours,
+    candidates,
+  );
+  const lastTransfer = await transfers(tx).findOne({ buildingId }, { sort: { day: -1 } });
+  const buildingIds = [buildingId, ...neighbours.map(({ _id }) => _id)];
   const canBeMeant = await loadReferenceCheck(
     tx,
     buildingIds,
@@ -118,7 +152,7 @@ export async function listUnconfirmed(
     isTotal ? "totals" : "singles",
   );
   const lines: Static<typeof UnconfirmedSchema>[] = [];
-  for (const candidate of singles.slice(-MAX_DIFFERENCES)) {
+  for (const candidate of singles) {
     // Comparing names with a year's transfers takes a while, so other requests get a turn.
     await setImmediate();
     const bounds = getBounds(candidate);
@@ -126,8 +160,21 @@ export async function listUnconfirmed(
       candidate,
       ...totals.filter(({ id }) => isSameRecordedMoney(id, candidate.id)),
     ];
+    // Last month's fee has the same amount, so a payer's older transfer counts only once the record is overdue.
+    const isOverdue =
+      (lastTransfer?.day ?? "") > addDays(candidate.day, SAME_PAYMENT_DAYS);
     const likelyTransfers = unlinkedTransfers
-      .filter(({ day, createdAt }) => day >= bounds.day || createdAt >= bounds.createdAt)
+      .filter(
+        ({ day, createdAt, amount, status }) =>
+          day >= bounds.day ||
+          createdAt >= bounds.createdAt ||
+          (forms.some((form) => form.amount === amount) &&
+            (status !== "matched" || isOverdue)),
+      )
+      .filter(
+        (transfer) =>
+          !(decidedTransfers.has(transfer) && isAnswered(transfer, candidate)),
+      )
       .filter(({ day }) => day <= until || candidate.day <= until)
       .filter((transfer) => canBeMeant(transfer, candidate))
       .filter((transfer) => forms.some((form) => isLikely(transfer, form)))
@@ -142,5 +189,9 @@ export async function listUnconfirmed(
         transfers: likelyTransfers.slice(0, MAX_LIKELY_TRANSFERS).map(viewTransfer),
       });
   }
-  return lines;
+  const hasTransfers = (line: (typeof lines)[number]) =>
+    Number(line.transfers.length > 0);
+  return lines
+    .sort((a, b) => hasTransfers(b) - hasTransfers(a))
+    .slice(0, MAX_DIFFERENCES);
 }

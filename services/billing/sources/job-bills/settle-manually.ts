@@ -3,10 +3,8 @@ import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import type { ParamsOf } from "#shared/contract";
-import type { DbOrTx } from "#shared/mongo/collection";
 import { toLocalDay } from "../../books/ledger/calendar.ts";
 import { readCalendar } from "../../books/ledger/periods.ts";
-import { postings } from "../../books/ledger/postings.ts";
 import type { TransferDoc } from "../../documents/bank-files/model.ts";
 import {
   lockBankAccount,
@@ -24,6 +22,7 @@ import {
 import type { BillDoc } from "./model.ts";
 import { jobBills } from "./repository.ts";
 import { settleBill } from "./settle.ts";
+import { loadUnusedAmounts } from "./unused-debits.ts";
 
 export type BillPayment = Omit<ParamsOf<"billing.settleJobBill">, "id">;
 
@@ -38,29 +37,6 @@ export const buildCandidateFilter = ({ buildingId, currency, orderedOn }: BillDo
   currency,
   day: { $gte: orderedOn },
 });
-
-/** Returns a function that tells how much of one of these debits has paid no bill yet. */
-export async function loadUnusedAmounts(
-  source: DbOrTx,
-  debits: readonly TransferDoc[],
-): Promise<(debit: TransferDoc) => number> {
-  const ids = { $in: debits.map(({ _id }) => _id) };
-  const lines = await postings(source).find({ "subject.id": ids }).toArray();
-  const paidBy = { $in: lines.map(({ entryId }) => entryId) };
-  const bills = await jobBills(source)
-    .find({ status: "paid", $or: [{ paidBy }, { "debits.transferId": ids }] })
-    .toArray();
-  const matchedEntryIds = new Set(bills.map((bill) => bill.paidBy));
-  const shares = bills.flatMap((bill) => bill.debits ?? []);
-  return ({ _id, amount }) =>
-    lines.some(
-      ({ subject, entryId }) => subject.id === _id && matchedEntryIds.has(entryId),
-    )
-      ? 0
-      : shares
-          .filter(({ transferId }) => transferId === _id)
-          .reduce((rest, share) => rest - share.amount, -amount);
-}
 
 /** Uses the debits in the order of their days, until they cover the bill. */
 async function settleWithDebits(

@@ -9,11 +9,8 @@ import { viewBill } from "../model.ts";
 import { loadPayments } from "../payments.ts";
 import { jobBills, loadPayees } from "../repository.ts";
 import { reopenManually } from "../settle.ts";
-import {
-  buildCandidateFilter,
-  loadBillForCorrection,
-  loadUnusedAmounts,
-} from "../settle-manually.ts";
+import { buildCandidateFilter, loadBillForCorrection } from "../settle-manually.ts";
+import { loadUnusedAmounts } from "../unused-debits.ts";
 
 export const listJobBills = implement(
   "billing.listJobBills",
