@@ -138,6 +138,7 @@ export const jobEvents = {
         description: "The user who is being reviewed.",
       }),
       title: Type.String(),
+      startsAt: Type.Optional(described(Time, "The start of the work.")),
       stars: Type.Integer(),
       body: Type.String(),
       version: Version,

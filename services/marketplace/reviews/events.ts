@@ -29,6 +29,7 @@ export function publishReview(
     side,
     otherId,
     title: job.title,
+    startsAt: job.from.toISOString(),
   };
   const textFields = { stars, body: text ?? "", version };
   tx.publish(

@@ -20,6 +20,14 @@ export async function loadWorkTime(
   return { title, startsAt, endsAt, timeZone: building?.timeZone ?? "UTC" };
 }
 
+/** Returns the start of the work for a template, which tells a provider's jobs with the same title apart. */
+const loadStart = async (
+  tx: Tx<"notifications">,
+  buildingId: string,
+  from: string | undefined,
+) =>
+  from ? { from, timeZone: (await findBuilding(tx, buildingId))?.timeZone ?? "UTC" } : {};
+
 /**
  * Returns the notices about a job's new status for its provider and its customers. Whoever made the change is not
  * notified, except for a customer who cancels and gets a refund.
@@ -190,10 +198,7 @@ export const onJob = {
     const { startsAt, isDecided } = event.payload;
     const variables = {
       title,
-      ...(startsAt && {
-        from: startsAt,
-        timeZone: (await findBuilding(tx, buildingId))?.timeZone ?? "UTC",
-      }),
+      ...(await loadStart(tx, buildingId, startsAt)),
       ...(!isDecided && { reduction: { amount, currency } }),
       net: { amount: net, currency },
       ...(overpaid && { debt: { amount: overpaid, currency } }),
@@ -213,11 +218,11 @@ export const onJob = {
     await notify(tx, event, { to: [userId], template: "payout_created", variables });
   },
   "review.created": async (event, tx) => {
-    const { jobId, otherId, title } = event.payload;
+    const { jobId, buildingId, otherId, title, startsAt } = event.payload;
     await notify(tx, event, {
       to: [otherId],
       template: "review_waiting",
-      variables: { title },
+      variables: { title, ...(await loadStart(tx, buildingId, startsAt)) },
       subject: toSubject(jobId),
     });
   },

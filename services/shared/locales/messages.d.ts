@@ -531,7 +531,7 @@ export type Messages = {
   };
   "notifications/review_waiting": {
     "title": (values: { title: string | number }) => string;
-    "body": string;
+    "body": (values: { hasFrom: string | boolean; from: string | number }) => string;
   };
   "notifications/second_factor_changed": {
     "title": string;

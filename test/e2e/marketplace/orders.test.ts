@@ -101,6 +101,14 @@ describe("marketplace", () => {
       status: "waiting",
     });
     expect((await rest.as(pat).get(review)).body.items).toEqual([]);
+    const { body: notice } = await rest.whenSettled(
+      async () =>
+        (await rest.as(pat).get("/notifications")).body.items.find(({ title }) =>
+          title.includes("received a review"),
+        ),
+      "the notification of the review",
+    );
+    expect(notice).toMatch(/the job of .*\d\d:\d\d/);
     const exportReceived = async ({ id: userId }) =>
       (await till.broker.call("marketplace.exportPerson", { userId })).receivedReviews;
     expect(await exportReceived(pat)).toEqual([]);

@@ -4,6 +4,7 @@ import { expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { seedFees } from "#harness/fee-house";
 import type { Body } from "#harness/product";
+import { addDays } from "../../../services/billing/documents/basics/days.ts";
 import { camt, IBAN } from "../../support/camt.ts";
 import { textOfPdf } from "../../support/documents.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
@@ -236,6 +237,38 @@ describeInChromium("a manager's work across buildings", () => {
     await sees(page, "Nobody owes anything");
     await fill(page, { Show: "Overdue debtors" });
     await sees(page, "Nothing is overdue");
+  });
+
+  it("Remind now counts only the selected payers with overdue debts", async () => {
+    const { id } = await createBuilding("Yew");
+    await rest.settled();
+    await rest.renew(manager);
+    await rest.ok(
+      200,
+      rest
+        .as(manager)
+        .patch(`/buildings/${id}/billing`, { currency: "EUR", country: "DE" }),
+    );
+    const owners = ["Ada", "Ben", "Cem"].map((name) => ({
+      unit: name,
+      name,
+      relation: "owner",
+    }));
+    await post(`/buildings/${id}/import`, { rows: owners });
+    const rows = owners.map(({ unit }) => ({
+      unit,
+      amount: unit === "Cem" ? -500 : 500,
+    }));
+    await post(
+      `/buildings/${id}/opening-balances/import?day=${addDays(today, -1)}`,
+      { rows },
+      manager,
+    );
+    const page = await logIn(manager, `/app/b/${id}/money/payers`, { viewport: DESK });
+    await row(page, /Cem/).waitFor();
+    await page.getByLabel("Select all").check();
+    await button(page, "Remind now").click();
+    await sees(page, "Each of the 2 payers with overdue debts");
   });
 
   it("an administrator removes a manager from all buildings in one step, including an archived building", async () => {

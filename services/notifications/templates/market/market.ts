@@ -26,7 +26,7 @@ export interface MarketVariables {
     acceptBy?: string;
   };
   job_to_decide: WorkTime & { reason: string | null; name?: string | null };
-  review_waiting: { title: string };
+  review_waiting: { title: string; from?: string; timeZone?: string };
   listing_to_review: { title: string };
   listing_status_changed: { title: string; to: string };
   review_to_check: { title: string };
@@ -116,7 +116,7 @@ export const MARKET_SAMPLES: MarketVariables = {
     acceptBy: "2030-03-09T10:00:00.000Z",
   },
   job_to_decide: { ...work, reason: "Two windows were left out.", name: "Ann Oak" },
-  review_waiting: { title: work.title },
+  review_waiting: { title: work.title, from: work.startsAt, timeZone: work.timeZone },
   listing_to_review: { title: work.title },
   listing_status_changed: { title: work.title, to: "hidden" },
   review_to_check: { title: work.title },
