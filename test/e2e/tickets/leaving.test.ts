@@ -113,7 +113,7 @@ it("a former tenant keeps the earlier conversation and the status, and gets only
     expect(afterReturn).toContain(kept);
 });
 
-it("a corrected last day and a restored flat show what was kept from a tenant since, but not in an earlier absence", async () => {
+it("a corrected last day and a restored flat show what was kept from a tenant since, also in a finished ticket, but not in an earlier absence", async () => {
   await begin();
   const { nia, cat } = cast;
   const ticket = await report(nia, "B");
@@ -133,9 +133,13 @@ it("a corrected last day and a restored flat show what was kept from a tenant si
   const { affected } = await get(admin, `${unit}/retirement-preview`);
   await post(admin, `${unit}/retire`, { affected });
   await sayWhileAway("We come on Friday.");
+  await post(cat, `${ticket.path}/transitions`, {
+    to: "cancelled",
+    reason: "It has dried.",
+  });
   await house.restore("B");
   const text = await readAll(nia, ticket);
-  expect(text).toContain("on Friday");
+  for (const shown of ["on Friday", "It has dried"]) expect(text).toContain(shown);
   expect(text).not.toContain("geranium");
 });
 
