@@ -5,6 +5,7 @@
 import type { Tx } from "#backbone";
 import type { Role } from "#shared/actor";
 import { loadRetiredIds } from "#shared/directory/retired-buildings";
+import { BuildingRetiredError } from "#shared/domain/errors";
 import type { IamDeps } from "../deps.ts";
 import { deputies } from "../deputies/deputy.ts";
 import {
@@ -26,6 +27,7 @@ export const WORKER_ROLES: readonly Role[] = ["staff", "provider"];
 /**
  * Grants a role permanently, and deletes the user's open invitation to that role.
  * @returns the updated user, or undefined if nothing changed or the account does not exist
+ * @throws BuildingRetiredError
  */
 export async function appoint(
   tx: Tx<"iam">,
@@ -34,12 +36,15 @@ export async function appoint(
   appointment: Appointment,
 ): Promise<UserDoc | undefined> {
   const { role, buildingId } = appointment.grant;
-  // An admission arrives as an event, which may be handled after its building was retired.
+  // The shared check lets a write through while the residency service is down, and this role would outlast that time.
   if (
-    appointment.followsAdmission &&
+    WORKER_ROLES.includes(role) &&
     (await loadRetiredIds(tx)).includes(buildingId ?? "")
-  )
-    return undefined;
+  ) {
+    // An admission arrives as an event, so there is no caller to reject.
+    if (appointment.followsAdmission) return undefined;
+    throw new BuildingRetiredError();
+  }
   if (role === "manager" && buildingId !== null)
     await cancelRoleRevocation(tx, userId, buildingId);
   await deleteInvitationsToUser(tx, userId, buildingId, [role]);

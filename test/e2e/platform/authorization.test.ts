@@ -52,7 +52,7 @@ const isObserverRoute = ({ method, path, action }: Route): boolean =>
 
 /** The writes under these paths change nothing that belongs to a building. */
 const OUTSIDE_BUILDINGS =
-  /^\/(auth|ops|users\/me|users\/\{id\}(?!\/roles)|buildings$|avatar-links|danger-checks|blocks|files|file-links|notifications|push-subscriptions|providers\/\{id\}\/(?!admit|dismiss)|ai|(api-keys|webhook-endpoints|calendar-feeds|deputies)\/\{id\})/;
+  /^\/(auth|ops|users\/me|users\/\{id\}(?!\/roles)|buildings$|avatar-links|danger-checks|blocks|files|file-links|notifications|push-subscriptions|providers\/\{id\}\/(?!admit|dismiss)|ai|(api-keys|webhook-endpoints|calendar-feeds)\/\{id\})/;
 
 const parseBody = (body: Buffer) => JSON.parse(body.toString() || "null");
 

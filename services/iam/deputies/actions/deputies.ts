@@ -6,6 +6,8 @@
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
+import { loadRetiredIds } from "#shared/directory/retired-buildings";
+import { BuildingRetiredError } from "#shared/domain/errors";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { canAddWithinLimit } from "#shared/mongo/limits";
@@ -30,7 +32,7 @@ const canSeeDeputy = (actor: Actor, { userId, buildingIds }: DeputyDoc): boolean
  * Checks that the actor may create or change this term of a deputy (a temporary manager). The actor must be a permanent
  * manager of all the term's buildings. Nobody can appoint themselves, and a user's terms in one building must not
  * overlap.
- * @throws NotFoundError, OwnRoleError, DeputyOfDeputyError, DeputyExistsError
+ * @throws NotFoundError, OwnRoleError, DeputyOfDeputyError, DeputyExistsError, BuildingRetiredError
  */
 async function checkCanAppoint(
   tx: Tx<"iam">,
@@ -38,6 +40,9 @@ async function checkCanAppoint(
   { _id, userId, buildingIds, from, to }: DeputyDoc,
 ): Promise<void> {
   for (const id of buildingIds) checkManages(actor, id);
+  // This service's own list decides too, because the shared check lets a write through while residency is down.
+  if ((await loadRetiredIds(tx)).some((id) => buildingIds.includes(id)))
+    throw new BuildingRetiredError();
   if (userId === actor.userId) throw new OwnRoleError();
   const collection = deputies(tx);
   const inSameBuildings = { buildingIds: { $in: buildingIds } };
