@@ -49,7 +49,8 @@ function setLastDay(
   answeredFor: string[] = [],
 ): Promise<unknown> {
   const path = { id: getEntryId(person) };
-  if (!person.residencyId) return api.patch("/contacts/{id}", { path, body: { to } });
+  if (!person.residencyId)
+    return api.patch("/contacts/{id}", { path, body: { to, answeredFor } });
   return person.hasEnded || to === null
     ? api.patch("/residencies/{id}", { path, body: { to } })
     : api.post("/residencies/{id}/end", { path, body: { on: to, answeredFor } });
@@ -60,12 +61,13 @@ async function move(
   day: string,
   unitId: string,
   today: string,
+  answeredFor: string[],
 ): Promise<unknown> {
   const { residencyId: id, name, email, phone, relation, status } = person;
   if (id)
     return api.post("/residencies/{id}/move", {
       path: { id },
-      body: { unitId, on: day },
+      body: { unitId, on: day, answeredFor },
     });
   // As for a residency, only a move that has already taken place keeps a later last day.
   const to = day <= today && person.to && person.to > day ? person.to : null;
@@ -73,7 +75,7 @@ async function move(
     path: { id: unitId },
     body: { name, email, phone, relation, from: day, to, invite: status === "invited" },
   });
-  return setLastDay(person, day);
+  return setLastDay(person, day, answeredFor);
 }
 
 /** @param isMove false if the dialog sets a last day, and so may correct one that the household shares */
@@ -252,11 +254,16 @@ export function MoveOut(props: Props): VNode {
 
 export function Revoke({ residency }: { residency: Residency }): VNode {
   const props = toLeaver(residency);
-  const { ask, listChosen, listAnswered } = useLeaving(props, true);
+  const { today, ask, listChosen, listAnswered } = useLeaving(props, true);
   async function submit(values: FormValues): Promise<void> {
     const body = { reason: values.text("reason"), answeredFor: listAnswered(values) };
     for (const leaver of [...listChosen(values), props.person]) {
       const path = { id: getEntryId(leaver) };
+      // Only a deleted entry that has a last day keeps an import from bringing the person back.
+      if (!leaver.residencyId) {
+        const lastDay = leaver.from && leaver.from > today ? leaver.from : today;
+        await setLastDay(leaver, lastDay, body.answeredFor);
+      }
       await (leaver.residencyId
         ? api.post("/residencies/{id}/revoke", { path, body })
         : api.delete("/contacts/{id}", { path }));
@@ -321,10 +328,16 @@ export function CorrectLastDay({ residency }: { residency: Residency }): VNode {
 }
 
 export function MoveToFlat(props: Props): VNode {
-  const { today, listLeavers, renderQuestions } = useLeaving(props, true);
+  const { today, listLeavers, listAnswered, renderQuestions } = useLeaving(props, true);
   async function submit(values: FormValues): Promise<void> {
     for (const leaver of listLeavers(values))
-      await move(leaver, values.text("on"), values.text("unitId"), today);
+      await move(
+        leaver,
+        values.text("on"),
+        values.text("unitId"),
+        today,
+        listAnswered(values),
+      );
   }
   return (
     <DialogButton

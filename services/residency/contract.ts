@@ -172,7 +172,12 @@ export const residency = defineContract({
     moveResident: action({
       summary: "Move a resident to another unit of the building, now or on a given day",
       access: "manager",
-      params: { id: Id, unitId: Id, on: Type.Optional(Day("The day of the move.")) },
+      params: {
+        id: Id,
+        unitId: Id,
+        on: Type.Optional(Day("The day of the move.")),
+        answeredFor: AnsweredFor,
+      },
       result: ResidencySchema,
       rest: command("/residencies/{id}/move"),
     }),

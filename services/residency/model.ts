@@ -80,7 +80,7 @@ export interface UnitDoc extends ResourceDoc {
   undoneRemovals?: { at: string; undoneAt: string }[];
   /** The ids of the questions about a possible sale that need no answer, for example because the owners are joint. */
   dismissedQuestions?: string[];
-  /** The people about whom the managers are asked, each with the resident who has left without them. */
+  /** The people about whom the managers are asked, each with the user id or contact id of whoever has left without them. */
   leftBehind?: { entryId: string; leaverId: string }[];
   /** When the unit was retired. It is null or absent while the unit is in use, even if a future last day is set. */
   retiredAt?: Date | null;

@@ -358,6 +358,6 @@ export async function copyContacts(
 
 export const loadTimeZone = async (
   tx: Tx<"residency">,
-  { buildingId }: ResidencyDoc,
+  { buildingId }: { buildingId: string },
 ): Promise<string> =>
   (await buildings(tx).findOne({ _id: buildingId }))?.timeZone ?? "UTC";

@@ -46,6 +46,8 @@ export interface ContactDoc extends ContactFields {
   invitation?: Invitation;
   /** The user id of the resident who has asked for this person to be added. */
   broughtBy?: string;
+  /** Set if that resident's access was revoked before this person had joined. */
+  isBringerRevoked?: true;
   /**
    * Set if the person has deleted their user account. The contact then stays, as the management's record of who owns or
    * rents the unit.

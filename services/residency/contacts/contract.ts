@@ -29,6 +29,7 @@ import {
   tableResult,
 } from "#shared/tables/schemas";
 import { csvHeaders, csvParams } from "#shared/text/spreadsheet";
+import { AnsweredFor } from "../leaving/contract.ts";
 import {
   CodeSchema,
   ContactRowSchema,
@@ -347,7 +348,7 @@ export const contactActions = {
     summary:
       "Change a person on the contact list. A new e-mail address invalidates the invitation sent to the old one",
     access: "manager",
-    params: { id: Id, ...personParams, isSamePerson },
+    params: { id: Id, ...personParams, isSamePerson, answeredFor: AnsweredFor },
     result: ContactSchema,
     rest: { method: "PATCH", path: "/contacts/{id}" },
   }),

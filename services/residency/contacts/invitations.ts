@@ -36,6 +36,15 @@ export const buildNotJoinedFilter = (buildingId: string, today: string) => ({
   to: { $not: { $lt: today } },
 });
 
+/**
+ * Matches the contacts whom a manager can invite all at once. A revoked resident's partner needs a decision of their
+ * own, which a single invitation makes.
+ */
+export const BULK_INVITABLE_FILTER = {
+  email: { $ne: null },
+  $nor: [{ isBringerRevoked: true as const, vouchedBy: null }],
+};
+
 export const isUnexpired = ({ expiresAt }: Invitation, now: Date): boolean =>
   expiresAt > now;
 

@@ -2,7 +2,7 @@
 import type { Db } from "mongodb";
 import { type Call, type JobKind, type Tx, untilDone } from "#backbone";
 import { type Actor, isManagerOf } from "#shared/actor";
-import { listRecordIds } from "../contacts/contacts.ts";
+import { type ContactDoc, listRecordIds } from "../contacts/contacts.ts";
 import { publishContactListUpdated } from "../events.ts";
 import type { ResidencyDoc } from "../model.ts";
 import { codes, contacts, loadTimeZone, residencies, units } from "../repository.ts";
@@ -89,7 +89,7 @@ export async function endPartnerInvitations(
   const partners = await contacts(tx).find(filter).toArray();
   if (partners.length === 0) return;
   await contacts(tx).updateMany(filter, {
-    $set: { vouchedBy: null },
+    $set: { vouchedBy: null, isBringerRevoked: true },
     $unset: { invitation: "" },
   });
   await codes(tx).updateMany(
@@ -100,44 +100,47 @@ export async function endPartnerInvitations(
 }
 
 /**
- * Schedules the question about a resident's household. Call it before the residency ends. A job asks it, because it
- * needs the iam service, on which the end of access must not wait.
+ * Schedules the question about the household of a resident, or of a contact who has not joined. Call it before a
+ * residency ends. A job asks it, because it needs the iam service, on which the end of access must not wait.
  * @param answeredFor counts only if the actor is a manager
  */
 export async function askAboutHousehold(
   tx: Tx<"residency">,
-  { _id: residencyId, unitId, buildingId, status }: ResidencyDoc,
+  stay: ResidencyDoc | ContactDoc,
   actor: Actor,
   answeredFor: string[] = [],
 ): Promise<void> {
-  if (status !== "verified" && status !== "upcoming") return;
+  const { unitId, buildingId } = stay;
+  const isResidency = "status" in stay;
+  if (isResidency && stay.status !== "verified" && stay.status !== "upcoming") return;
   const family = { unitId, relation: "family" as const };
   const hasFamily =
     (await contacts(tx).findOne(family)) ??
     (await residencies(tx).findOne({ ...family, status: JOINED_STATUS_FILTER }));
   const data = {
-    residencyId,
+    buildingId,
+    unitId,
+    stayId: isResidency ? stay._id : stay.id,
     answeredFor: isManagerOf(actor, buildingId) ? answeredFor : [],
   };
-  if (hasFamily) await tx.reschedule({ kind: JOB_KIND, key: residencyId, data });
+  if (hasFamily) await tx.reschedule({ kind: JOB_KIND, key: data.stayId, data });
 }
 
 export const askAboutHouseholdJob: JobKind<
   "residency",
-  { residencyId: string; answeredFor: string[] }
+  { buildingId: string; unitId: string; stayId: string; answeredFor: string[] }
 > = {
   kind: JOB_KIND,
-  async run({ data: { residencyId, answeredFor } }, { store: { db }, call }) {
-    const residency = await residencies(db).findOne({ _id: residencyId });
-    if (!residency) return async () => {};
-    const { unitId, buildingId, userId: leaverId, relation } = residency;
-    const { leaver, others } = await loadOccupants(db, call, unitId, residencyId);
+  async run({ data }, { store: { db }, call }) {
+    const { buildingId, unitId, stayId, answeredFor } = data;
+    const { leaver, others } = await loadOccupants(db, call, unitId, stayId);
     return async (tx) => {
       if (!leaver) return;
-      const today = toLocalDay(tx.now, await loadTimeZone(tx, residency));
+      const leaverId = leaver.residency?.userId ?? stayId;
+      const today = toLocalDay(tx.now, await loadTimeZone(tx, data));
       const staying = findHousehold(leaver, others, today).filter(({ row }) => !row.to);
       // If a second tenant stays, the family still has somebody to belong to.
-      const hasHead = staying.some((other) => getRelation(other) === relation);
+      const hasHead = staying.some((other) => getRelation(other) === getRelation(leaver));
       const unit = await units(tx).findOne({ _id: unitId });
       const leftBehind = staying
         .filter(

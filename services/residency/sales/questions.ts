@@ -121,14 +121,16 @@ function askAboutLeftBehind(
   const staying = occupants.filter(({ row }) => !row.to);
   return leftBehind.flatMap(({ entryId, leaverId }) => {
     const member = staying.find((occupant) => hasEntryId(occupant, entryId));
-    if (!member || staying.some(({ residency }) => residency?.userId === leaverId))
-      return [];
+    const isLeaver = ({ entry, residency }: Occupant): boolean =>
+      residency?.userId === leaverId || entry?.id === leaverId;
+    if (!member || staying.some(isLeaver)) return [];
     return {
       id: deriveQuestionId("left_behind", `${entryId}/${leaverId}`),
       kind: "left_behind",
       unitId,
       name: member.row.name ?? member.row.email ?? "",
-      formerName: accounts.get(leaverId)?.displayName ?? "",
+      formerName:
+        accounts.get(leaverId)?.displayName ?? occupants.find(isLeaver)?.row.name ?? "",
       contactId: null,
       hasJoined: false,
     };

@@ -215,9 +215,61 @@ describe("a household", () => {
     await call(max, "DELETE", `/units/${unitId}/sale-questions/${questions[0].id}`);
     expect(await listQuestions(unitId)).toEqual([]);
   });
+
+  it("is not invited with everybody after a revocation, but can be invited alone", async () => {
+    const [yew, tina] = [await openBuilding(), await newPerson("Tina")];
+    const unitId = await yew.addFlat();
+    const id = await moveIn(tina, unitId);
+    const email = await bring(tina, id, "Partner");
+    await call(max, "POST", `/units/${unitId}/contacts`, {
+      email: `${newId()}@example.com`,
+    });
+    await act(max, "POST", `/residencies/${id}/revoke`, { reason: "No lease." });
+    expect((await call(max, "GET", `${yew.path}/people`)).totals.toInvite).toBe(1);
+    expect(await call(max, "POST", `${yew.path}/invitations`, {})).toEqual({
+      invited: 1,
+      left: 0,
+    });
+    const { items } = await call(max, "GET", `${yew.path}/contacts`);
+    const partner = items.find((contact) => contact.email === email);
+    expect(partner.invitedAt).toBeNull();
+    expect(await call(max, "POST", `/contacts/${partner.id}/invite`, {})).toMatchObject({
+      lapsed: false,
+    });
+  });
+
+  it("is asked about after a contact's last day, until that day is removed", async () => {
+    const unitId = await ash.addFlat();
+    const { id } = await list(unitId, "Tenant", "tenant");
+    const child = await list(unitId, "Child", "family");
+    await list(unitId, "Wife", "family");
+    await act(max, "PATCH", `/contacts/${id}`, {
+      to: getDay(-1),
+      answeredFor: [child.id],
+    });
+    expect(await listQuestions(unitId)).toMatchObject([
+      { kind: "left_behind", name: "Wife", formerName: "Tenant" },
+    ]);
+    await act(max, "PATCH", `/contacts/${id}`, { to: null });
+    expect(await listQuestions(unitId)).toEqual([]);
+  });
+
+  it("is asked about after a move to another flat", async () => {
+    const [from, unitId] = [await ash.addFlat(), await ash.addFlat()];
+    const id = await moveIn(await newPerson("Tina"), from);
+    const child = await list(from, "Child", "family");
+    await list(from, "Husband", "family");
+    await act(max, "POST", `/residencies/${id}/move`, {
+      unitId,
+      answeredFor: [child.id],
+    });
+    expect(await listQuestions(from)).toMatchObject([
+      { kind: "left_behind", name: "Husband" },
+    ]);
+  });
 });
 
-it("a building's retirement ends its deputies' terms, and its preview has the numbers that confirm it", async () => {
+it("a building's retirement is confirmed by its preview's numbers, ends its deputies' terms, and allows no new ones", async () => {
   const [oak, dan] = [await openBuilding(), await newPerson("Dan")];
   await moveIn(dan, await oak.addFlat());
   await ash.hire(dan);
@@ -227,6 +279,18 @@ it("a building's retirement ends its deputies' terms, and its preview has the nu
   expect(countKinds(ends)).toEqual({ term: 1, booking: 1 });
   await act(max, "POST", `${oak.path}/retire`, { affected: retirement.affected });
   expect(await listTerms(dan)).toEqual([ash.id]);
+
+  // Only iam knows of the retirement now, as it does while the residency service is down.
+  await backbone
+    .database("residency")
+    .collection("buildings")
+    .updateOne({ _id: oak.id }, { $set: { retiredAt: null } });
+  const term = { userId: dan.id, buildingIds: [oak.id], to: inDays(3) };
+  for (const { body } of [
+    await attempt(max, "POST", "/deputies", term),
+    await attempt(max, "PUT", `${oak.path}/staff/${dan.id}`, { role: "staff" }),
+  ])
+    expect(body.code).toBe("BUILDING_RETIRED");
 });
 
 it("somebody who is given a role in a further building stays logged in", async () => {
@@ -252,12 +316,12 @@ it("an upgrade ends the terms and bookings of removed people, and asks the manag
   const terms = backbone.database("iam").collection("deputies");
   const bookings = backbone.database("booking").collection("bookings");
   const [oldTerms, oldBooking] = [
-    await terms.find({ buildingIds: fir.id }).toArray(),
+    await terms.find({ userId: { $in: [removed.id, revoked.id] } }).toArray(),
     await bookings.findOne({ _id: lost.id }),
   ];
   await fir.dismiss(removed);
   await act(max, "POST", `/residencies/${residencyId}/revoke`, { reason: "No." });
-  await terms.deleteMany({});
+  await terms.deleteMany({ buildingIds: { $ne: fir.id } });
   await terms.insertMany(oldTerms);
   await bookings.replaceOne({ _id: lost.id }, { ...oldBooking, version: 5 });
 
@@ -271,7 +335,11 @@ it("an upgrade ends the terms and bookings of removed people, and asks the manag
     "cancelled",
     "confirmed",
   ]);
-  expect((await listNotices("access_checked")).sort()).toEqual([
+  // The product runs its migrations again after 30 seconds, and may then have asked about another test's deputy.
+  const notices = (await listNotices("access_checked")).filter(
+    (body) => body.split("-")[0] in people,
+  );
+  expect(notices.sort()).toEqual([
     expect.stringMatching(/^outsider.* neither lives nor works/),
     expect.stringMatching(/^removed.* still had bookings/),
     expect.stringMatching(/^removed.* has now ended/),

@@ -294,6 +294,11 @@ describeInChromium("adding people to a building", () => {
     await button(dialog, "Take access away").click();
     await office.getByText("Access taken away").waitFor();
     expect((await findFlats("R 1"))[0].people).toEqual([]);
+    const file = "unit;name;relation\nR 1;Paul Partner;family";
+    const { body } = await rest
+      .as(manager)
+      .call("POST", `${building}/import`, file, { "content-type": "text/csv" });
+    expect(body.leftOut).toMatchObject([{ code: "PERSON_LEFT" }]);
   });
 
   it("a user whose request to join a flat is rejected sees the reason", async () => {

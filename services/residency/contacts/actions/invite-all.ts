@@ -3,6 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { contacts, findManagedBuilding } from "../../repository.ts";
 import { toLocalDay } from "../../residencies/stay.ts";
 import {
+  BULK_INVITABLE_FILTER,
   buildNotJoinedFilter,
   inviteEach,
   MIN_RESEND_INTERVAL_MS,
@@ -24,7 +25,7 @@ export const inviteAll = implement(
       const neverInvited = { invitation: { $exists: false } };
       const invitableFilter = {
         ...buildNotJoinedFilter(id, toLocalDay(tx.now, timeZone)),
-        email: { $ne: null },
+        ...BULK_INVITABLE_FILTER,
         ...(includeInvited
           ? { $or: [neverInvited, invitedLongEnoughAgo] }
           : neverInvited),

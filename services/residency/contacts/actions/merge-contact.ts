@@ -47,10 +47,13 @@ async function loadOtherEntry(
 function absorb(contact: ContactDoc, duplicate: ContactDoc): ContactDoc {
   if (duplicate.predecessors?.length || duplicate.formerLogin)
     throw new MergeImpossibleError();
-  const { email, vouchedBy, invitation, createdAt } = duplicate;
+  const { email, vouchedBy, invitation, createdAt, broughtBy, isBringerRevoked } =
+    duplicate;
   const name = contact.name ?? duplicate.name ?? null;
   const names = [contact.formerNames, duplicate.formerNames, duplicate.name].flat();
   return {
+    ...(broughtBy && { broughtBy }),
+    ...(isBringerRevoked && { isBringerRevoked }),
     ...contact,
     name,
     phone: contact.phone ?? duplicate.phone ?? null,

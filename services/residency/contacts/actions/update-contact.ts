@@ -10,6 +10,7 @@ import {
   SuccessorUnclearError,
 } from "../../errors.ts";
 import { publishContactListUpdated } from "../../events.ts";
+import { askAboutHousehold } from "../../leaving/household.ts";
 import { contacts, findManagedContact, residencies } from "../../repository.ts";
 import { checkDayOrder } from "../../residencies/stay.ts";
 import { JOINED_STATUS_FILTER } from "../../residencies/view-person.ts";
@@ -42,6 +43,13 @@ const hasJoined = async (tx: Tx<"residency">, contact: ContactDoc): Promise<bool
     status: JOINED_STATUS_FILTER,
     contactId: getRecordId(contact) ?? "",
   })) > 0;
+
+/** Returns whether the change gives a person a last day. That of somebody who has joined is in their residency. */
+const isMoveOut = async (
+  tx: Tx<"residency">,
+  before: ContactDoc,
+  after: ContactDoc,
+): Promise<boolean> => !before.to && !!after.to && !(await hasJoined(tx, after));
 
 /**
  * Applies the changes of a request that says whether the contact's last change of person was a sale.
@@ -107,7 +115,7 @@ async function reviseContact(
 export const updateContact = implement(
   "residency.updateContact",
   async ({ params, actor, store }) => {
-    const { id, isSamePerson, ...changes } = params;
+    const { id, isSamePerson, answeredFor, ...changes } = params;
     if (changes.phone) await checkPhone(changes.phone);
     const { buildingId, ...storedContact } = await findManagedContact(
       contacts(store.db),
@@ -126,11 +134,9 @@ export const updateContact = implement(
         await reviseContact(tx, oldContact, changes, isSamePerson),
         isSamePerson,
       );
-      if (oldContact.to && updatedContact.to !== oldContact.to)
-        updatedContact.formerLastDays = [
-          ...(oldContact.formerLastDays ?? []),
-          oldContact.to,
-        ];
+      const { to: oldLastDay, formerLastDays = [] } = oldContact;
+      if (oldLastDay && updatedContact.to !== oldLastDay)
+        updatedContact.formerLastDays = [...formerLastDays, oldLastDay];
       if (updatedContact.email === null && !updatedContact.name)
         throw new ContactEmptyError();
       // The `_id` is derived from the e-mail address or name. It is recomputed only if that key changes, because a
@@ -148,6 +154,8 @@ export const updateContact = implement(
       }
       await collection.deleteOne({ _id: oldContact._id });
       await collection.insertOne(updatedContact).catch(rethrowDuplicateContact);
+      if (await isMoveOut(tx, oldContact, updatedContact))
+        await askAboutHousehold(tx, updatedContact, actor, answeredFor);
       publishContactListUpdated(tx, buildingId, actor.userId, { changed: 1 });
       if (hasNewAddress && updatedContact.email !== null)
         await tx.schedule(buildOfferJob(buildingId, tx.now));

@@ -14,7 +14,10 @@ import { createTolerantReader } from "#shared/domain/reader";
 import { nameKey, unitKey } from "#shared/text/name-key";
 import { buildSpellingPatterns } from "#shared/text/spellings";
 import type { UnitFigures } from "#shared/unit-figures";
-import { buildNotJoinedFilter } from "../../contacts/invitations.ts";
+import {
+  BULK_INVITABLE_FILTER,
+  buildNotJoinedFilter,
+} from "../../contacts/invitations.ts";
 import type { UnitDoc } from "../../model.ts";
 import {
   contacts,
@@ -237,7 +240,7 @@ async function countTotals(db: Db, buildingId: string, today: string) {
     residencies(db).countDocuments({ buildingId, ...PARTNER_REQUEST_FILTER }),
     residencies(db).countDocuments({ buildingId, status: JOINED_STATUS_FILTER }),
     countNotJoined({ invitation: { $exists: true } }),
-    countNotJoined({ invitation: { $exists: false }, email: { $ne: null } }),
+    countNotJoined({ invitation: { $exists: false }, ...BULK_INVITABLE_FILTER }),
     countNotJoined({ email: null }),
   ]);
   return { claims: claims + partners, joined, invited, toInvite, withoutEmail };

@@ -6,6 +6,7 @@ import {
   IllegalResidencyStepError,
   SameUnitError,
 } from "../../errors.ts";
+import { askAboutHousehold } from "../../leaving/household.ts";
 import { listNextStatuses, type ResidencyDoc, type UnitDoc } from "../../model.ts";
 import { copyContacts, loadTimeZone } from "../../repository.ts";
 import { approveAndSave } from "../admit.ts";
@@ -48,6 +49,7 @@ export const moveResident = implement(
         isFirstDayOwn: true,
       });
       await copyContacts(tx, oldResidency, newResidency);
+      await askAboutHousehold(tx, oldResidency, actor, params.answeredFor);
       if (moveDay === null) await closeNow(tx, oldResidency, "ended", { actorId });
       else if (isImmediate) await endWithLastDay(tx, oldResidency, moveDay, actorId);
       else await changeStay(tx, oldResidency, { to: moveDay }, actorId);
