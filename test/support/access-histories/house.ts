@@ -1,6 +1,6 @@
 /**
  * The building of one access history, and its people. The manager's spreadsheet lists the tenant Tom and the owner Paula
- * in flat A, and the owner Sam in flat B. Paula is listed without an address. Bea may buy B. Nia lives in C and stays.
+ * in flat A, and the owner Sam in flat B. Paula is listed without an address. Bea may buy B, or work as a provider. Nia lives in C and stays.
  * Pat is Tom's partner, and Uwe may get D or E. Cat is a caretaker, and Max and Mia are managers.
  */
 import { DAY_MS } from "#backbone/basics";
@@ -14,6 +14,7 @@ const SERVICES = [
   "billing",
   "booking",
   "community",
+  "marketplace",
   "search",
   "stream",
 ];

@@ -10,6 +10,7 @@ import { setUp } from "../fixtures/set-up.ts";
 import { law, same } from "../ticket-histories/step-laws.ts";
 import { buildHouse, openOffice } from "./house.ts";
 import { EVERY_ROUTE, listUnplayedRoutes } from "./routes.ts";
+import { offerScriptedSteps } from "./scripted-steps.ts";
 import { join, offerSteps, report, writeEverywhere } from "./steps.ts";
 
 const STEPS = 20;
@@ -54,7 +55,7 @@ function chooseStep(history, wantedText?: string) {
   // Each offer picks its people at random, so the wanted step may need several.
   for (let tries = 0; wantedText; tries++) {
     law(`the step "${wantedText}" is possible`, tries < 100);
-    const step = offerSteps(history).find(
+    const step = [...offerSteps(history), ...offerScriptedSteps(history)].find(
       ([weight, text]) => weight && text === wantedText,
     );
     if (step) return step;

@@ -1,27 +1,30 @@
 /** The routes that grant or end access, and a history that takes each of them. */
 import { contracts } from "../../../services/contracts.ts";
 
-/** The writing routes of `iam` and `residency` that need no step. A new route needs a step, or an entry here. */
+/** The writing routes of `iam`, `residency` and providers that need no step. A new route needs a step, or an entry here. */
 const WITHOUT_STEP = [
-  // They concern a login, and not a place in a building. A deleted account can't log in at all.
-  /^\/(auth\/(?!accept-invitation)|users\/me|avatar-links|ops\/)/,
-  /^\/users\/\{id\}(\/(logout-all|email|second-factor\/reset))?$/,
+  // They concern a login, and not a place in a building.
+  / \/(auth\/(?!accept-invitation)|users\/me\/|avatar-links|ops\/)/,
+  /^PATCH \/users\/me$|\/users\/\{id\}\/(logout-all|email|second-factor\/reset)$/,
   // They change no person.
-  /documents|sale-questions|time-zone|^\/units\/\{id\}$/,
-  // Its codes are those of `POST /units/{id}/codes`, but only a PDF has them.
-  /code-sheet/,
+  /documents|sale-questions|time-zone| \/units\/\{id\}$/,
 ];
 
 /** Returns the routes that grant or end access, and that none of the requests, such as `POST /deputies`, has called. */
 export const listUnplayedRoutes = (requests: string[]): string[] =>
   contracts
-    .filter(({ service }) => service === "iam" || service === "residency")
-    .flatMap(({ actions }) => Object.values(actions).flatMap(({ rest }) => rest ?? []))
-    .filter(
-      ({ method, path }) =>
-        method !== "GET" && !WITHOUT_STEP.some((pattern) => pattern.test(path)),
+    .flatMap(({ service, actions }) =>
+      Object.values(actions).flatMap(({ rest }) =>
+        rest &&
+        (["iam", "residency"].includes(service) || rest.path.startsWith("/providers"))
+          ? `${rest.method} ${rest.path}`
+          : [],
+      ),
     )
-    .map(({ method, path }) => `${method} ${path}`)
+    .filter(
+      (route) =>
+        !route.startsWith("GET") && !WITHOUT_STEP.some((pattern) => pattern.test(route)),
+    )
     .filter((route) => {
       const pattern = new RegExp(`^${route.replaceAll(/\{\w+\}/g, "[^/]+")}(\\?|$)`);
       return !requests.some((request) => pattern.test(request));
@@ -56,6 +59,7 @@ export const EVERY_ROUTE = [
   "cat is a deputy from tomorrow",
   "cat loses the role",
   "tom's access is taken away",
+  "everybody is invited",
   "paula moves out",
   "paula's entry is deleted",
   "the file is imported again",
@@ -64,6 +68,14 @@ export const EVERY_ROUTE = [
   "uwe is added again",
   "uwe moves out",
   "uwe's last day is corrected",
+  "mia is made a manager, prints a code sheet, and deletes her account",
+  "cat is made a manager, prints a code sheet, and is deleted by the administrator",
+  "bea applies as a provider, and is rejected",
+  "bea applies again, and is verified",
+  "bea is suspended",
+  "bea's suspension is lifted",
+  "bea is dismissed",
+  "bea is admitted",
   "the building is removed",
   "the building is restored, and the file is imported",
 ];

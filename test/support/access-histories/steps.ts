@@ -116,8 +116,7 @@ function offerKeys({ house, pick }) {
       },
     ],
     [
-      // A manager who invites a revoked resident's partner again has decided to let her in.
-      !cast.pat.hasLeft && 1,
+      1,
       "everybody is invited",
       async () => {
         await call(manager, "POST", `${path}/invitations`, {});
