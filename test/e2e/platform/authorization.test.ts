@@ -50,9 +50,9 @@ const isObserverRoute = ({ method, path, action }: Route): boolean =>
     action,
   );
 
-/** The writes under these paths change nothing that belongs to a building. */
+/** The writes under these paths change nothing in a building. A deputy's term is listed because a retirement deletes it. */
 const OUTSIDE_BUILDINGS =
-  /^\/(auth|ops|users\/me|users\/\{id\}(?!\/roles)|buildings$|avatar-links|danger-checks|blocks|files|file-links|notifications|push-subscriptions|providers\/\{id\}\/(?!admit|dismiss)|ai|(api-keys|webhook-endpoints|calendar-feeds)\/\{id\})/;
+  /^\/(auth|ops|users\/me|users\/\{id\}(?!\/roles)|buildings$|avatar-links|danger-checks|blocks|files|file-links|notifications|push-subscriptions|providers\/\{id\}\/(?!admit|dismiss)|ai|(api-keys|webhook-endpoints|calendar-feeds|deputies)\/\{id\})/;
 
 const parseBody = (body: Buffer) => JSON.parse(body.toString() || "null");
 
