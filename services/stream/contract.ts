@@ -1,18 +1,10 @@
 import Type, { type Static } from "typebox";
 import { type ActionsOf, action, defineContract } from "#shared/contract";
-import {
-  described,
-  exportPerson,
-  Id,
-  line,
-  nullable,
-  oneOf,
-  patterned,
-  Time,
-  TimeZone,
-} from "#shared/fields";
-import { FindResultSchema } from "./contract-find.ts";
-import { OverviewSchema, StartSchema, UnreadSchema } from "./start/schemas.ts";
+import { exportPerson, Id, nullable, oneOf, patterned, Time } from "#shared/fields";
+import { findActions } from "./find/contract.ts";
+import { overviewActions } from "./overview/contract.ts";
+import { startActions } from "./start/contract.ts";
+import { StartSchema } from "./start/schemas.ts";
 
 /**
  * The name of the broadcast that tells the gateways to read new stream entries. A broadcast can get lost, so the
@@ -81,7 +73,8 @@ const positionedEventFields = { position: Type.String(), event: StreamEventSchem
 
 export const stream = defineContract({
   service: "stream",
-  summary: "Informs open apps of changes immediately.",
+  summary:
+    "Informs open apps of changes immediately, and gathers the start page, the overview and the staff's search from other services.",
   processing: {
     purpose: "Open apps receive changes immediately, and missed ones for a day.",
     afterDeletion: "Nothing, once a day has passed.",
@@ -126,46 +119,9 @@ export const stream = defineContract({
       }),
       rest: { method: "GET", path: "/stream", eventStream: "changes", perMinute: 120 },
     }),
-    unread: action({
-      summary:
-        "Count the caller's unread notifications (up to 999), messages and conversations",
-      access: "user",
-      params: {},
-      result: UnreadSchema,
-      rest: { method: "GET", path: "/unread" },
-    }),
-    start: action({
-      summary:
-        "Summarise what is new for the caller and what waits for them, for the first view of an app",
-      access: "user",
-      params: {},
-      result: StartSchema,
-      rest: { method: "GET", path: "/start" },
-    }),
-    overview: action({
-      summary:
-        "Summarise the finances, tickets and resource bookings of buildings that the caller manages",
-      access: "manager",
-      params: {
-        buildingIds: Type.Array(Id, { minItems: 1, maxItems: 50, uniqueItems: true }),
-        timeZone: Type.Optional(
-          described(
-            TimeZone,
-            "If set, the response includes the `activity` of the last eight weeks. Each week begins on Monday in this time zone.",
-          ),
-        ),
-      },
-      result: Type.Object({ items: Type.Array(OverviewSchema) }),
-      rest: { method: "GET", path: "/overview" },
-    }),
-    findAnything: action({
-      summary:
-        "Find units, people, payers, invoices, tickets and texts in all the caller's buildings, by a name, a number or words",
-      access: "staff",
-      params: { q: line(200) },
-      result: FindResultSchema,
-      rest: { method: "GET", path: "/find" },
-    }),
+    ...startActions,
+    ...overviewActions,
+    ...findActions,
     since: action({
       summary:
         "Return the next entries for the streams of a gateway. Without a position, return the current one",

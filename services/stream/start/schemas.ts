@@ -6,14 +6,8 @@
 import Type, { type Static } from "typebox";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { CoverUrl } from "#shared/files/file-links";
-import { MoneyOverviewSchema } from "../../billing/contract.ts";
-import { NextBookingSchema, UsageSchema } from "../../booking/contract.ts";
-import {
-  ActivitySchema,
-  CategorySchema,
-  IncidentSchema,
-  TicketSchema,
-} from "../../tickets/contract.ts";
+import { NextBookingSchema } from "../../booking/contract.ts";
+import { CategorySchema, IncidentSchema, TicketSchema } from "../../tickets/contract.ts";
 
 export const UnreadSchema = Type.Object({
   notifications: Type.Integer(),
@@ -73,56 +67,6 @@ const WorkCountSchema = Type.Object({
   }),
 });
 export type WorkCount = Static<typeof WorkCountSchema>;
-
-const Day = Type.String({ format: "date" });
-const OverdueSchema = Type.Object({
-  id: Id,
-  title: Type.String(),
-  unitName: Type.String(),
-  dueAt: Time,
-});
-
-export const OverviewSchema = Type.Object({
-  buildingId: Id,
-  activity: Type.Optional(
-    Type.Object(
-      {
-        weeks: Type.Array(Type.Object({ from: Day, to: Day })),
-        tickets: nullable(ActivitySchema),
-        overdue: nullable(
-          Type.Array(OverdueSchema, {
-            description: "The five tickets that have been overdue longest.",
-          }),
-        ),
-        rooms: nullable(UsageSchema),
-      },
-      {
-        description:
-          "The activity of the last eight weeks. A field is null if its service is unavailable.",
-      },
-    ),
-  ),
-  money: nullable(
-    described(
-      MoneyOverviewSchema,
-      "The building's finances, or null if billing is unavailable.",
-    ),
-  ),
-  tickets: nullable(
-    Type.Object(
-      {
-        open: Type.Integer(),
-        overdue: Type.Integer(),
-        unassigned: Type.Integer(),
-        urgent: Type.Integer(),
-      },
-      {
-        description:
-          "Counts of the tickets that are open or in progress, or null if the ticket service is unavailable.",
-      },
-    ),
-  ),
-});
 
 const unitNameFields = { buildingName: Type.String(), unitName: Type.String() };
 

@@ -1,6 +1,6 @@
 /** Tests which flats a search query matches exactly by their label or a person's name. */
 import { expect, it } from "@jest/globals";
-import { findExactHits } from "../../../services/stream/exact-hits.ts";
+import { findExactHits } from "../../../services/stream/find/exact-hits.ts";
 
 const FLATS = ["WE 1 Anna Müller", "WE 12 Annabell Müller-Weiß", "W 2 Udo Müllerschön"];
 

@@ -1,14 +1,14 @@
 import { implement } from "#shared/domain/implement";
 import { createTolerantReader } from "#shared/domain/reader";
-import { loadPendingItems } from "../start/awaiting.ts";
+import { loadPendingItems } from "../awaiting.ts";
 import {
   loadIncidents,
   loadOwnTickets,
   loadPendingResidencies,
   loadPosts,
   loadUnitOffers,
-} from "../start/news.ts";
-import { countWork, listDangers } from "../start/work.ts";
+} from "../news.ts";
+import { countWork, listDangers } from "../work.ts";
 
 export const start = implement("stream.start", async ({ actor, call }) => {
   const reader = createTolerantReader(call);

@@ -1,14 +1,15 @@
-/** The result of the search box with which staff find flats, payers, invoices, tickets and texts. */
+/** Declares the search box with which staff find flats, payers, invoices, tickets and texts. */
 import Type, { type TProperties } from "typebox";
-import { Id, nullable } from "#shared/fields";
-import { FoundPayersSchema } from "../billing/contract.ts";
-import { FoundHouseholdsSchema } from "../residency/contract.ts";
-import { Hit } from "../search/contract.ts";
+import { action } from "#shared/contract";
+import { Id, line, nullable } from "#shared/fields";
+import { FoundPayersSchema } from "../../billing/contract.ts";
+import { FoundHouseholdsSchema } from "../../residency/contract.ts";
+import { Hit } from "../../search/contract.ts";
 
 const hitGroup = <P extends TProperties>(fields: P) =>
   Type.Object({ items: Type.Array(Type.Object(fields)), isMore: Type.Boolean() });
 
-export const FindResultSchema = Type.Object({
+const FindResultSchema = Type.Object({
   households: FoundHouseholdsSchema,
   payers: FoundPayersSchema,
   invoices: hitGroup({
@@ -38,3 +39,14 @@ export const FindResultSchema = Type.Object({
     description: "True if a service was unavailable, so that its hits are missing.",
   }),
 });
+
+export const findActions = {
+  findAnything: action({
+    summary:
+      "Find units, people, payers, invoices, tickets and texts in all the caller's buildings, by a name, a number or words",
+    access: "staff",
+    params: { q: line(200) },
+    result: FindResultSchema,
+    rest: { method: "GET", path: "/find" },
+  }),
+};

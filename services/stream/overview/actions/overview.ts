@@ -5,7 +5,7 @@ import { isManagerOf } from "#shared/actor";
 import { startOfDayAfter } from "#shared/business-time";
 import { implement } from "#shared/domain/implement";
 import { createTolerantReader, type TolerantReader } from "#shared/domain/reader";
-import { BUILDING_CONCURRENCY } from "../start/work.ts";
+import { BUILDING_CONCURRENCY } from "../../start/work.ts";
 
 const ACTIVITY_WEEKS = 8;
 
