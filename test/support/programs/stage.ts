@@ -21,6 +21,8 @@ const DATA_COLLECTIONS = [
 ];
 const LIBRARY_COLLECTIONS = ["outbox", "inbox", "dead_letters", "backbone.failed_jobs"];
 const describeFailure = (error) => `failed: ${error.code}`;
+/** A round has up to a hundred programs that conflict with each other, and three stages run it at once. */
+const deadlineMs = 4 * DEADLINE_MS;
 const preload = { rows: "taken", totals: ["balance", "count"] };
 
 /** @param mode "plain" or "optimised" on RabbitMQ, or "isolated" on the queues in memory that `isolate` has */
@@ -306,13 +308,13 @@ export async function openStage(defer, mode) {
     // 10 s and the job by a timer. `settled` doesn't wait for those, so the test counts what has finished.
     await waitFor(
       async () => {
-        if (app) await app.advance(1_000);
+        if (app) await app.advance(1_000, { deadlineMs });
         return (
           (await count("inbox")) + (await count("dead_letters")) === events &&
           (await count(JOBS)) === 0
         );
       },
-      { message: "the end of all events and jobs", deadlineMs: 4 * DEADLINE_MS },
+      { message: "the end of all events and jobs", deadlineMs },
     );
     await ground.settled();
     const [shop, queue, other] = await Promise.all(SERVICES.map(readAll));
