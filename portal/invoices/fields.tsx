@@ -3,20 +3,12 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { toMinorUnits } from "../language/format.ts";
+import { getToday } from "../language/period.ts";
 import { CheckField, Field, Select, TextArea } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { CurrencyField } from "../ui/number-field.tsx";
 import { ClosedPeriodNotice } from "./closed-period-notice.tsx";
 import { paymentMethods, t } from "./words.ts";
-
-/** Returns the day of an instant in a time zone, such as `2027-03-01`. The Swedish locale produces this format. */
-export const toLocalDay = (
-  instant: string | number,
-  timeZone: string | undefined,
-): string => new Date(instant).toLocaleDateString("sv-SE", timeZone ? { timeZone } : {});
-
-export const getToday = (timeZone: string | undefined): string =>
-  toLocalDay(Date.now(), timeZone);
 
 /** An input field for an amount of money. `initial` and `max` are in minor units, such as cents. */
 export function AmountField(props: {

@@ -3,10 +3,11 @@
 import type { VNode } from "preact";
 import { api, type Invoice } from "../api/api.ts";
 import { toMinorUnits } from "../language/format.ts";
+import { toLocalDay } from "../language/period.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { CheckField, TextArea } from "../ui/fields.tsx";
 import { ClosedPeriodNotice } from "./closed-period-notice.tsx";
-import { AmountField, MoneyFields, readMoneyFields, toLocalDay } from "./fields.tsx";
+import { AmountField, MoneyFields, readMoneyFields } from "./fields.tsx";
 import { isOwed, useZones } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 import { WriteOff } from "./write-off.tsx";

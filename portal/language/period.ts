@@ -11,6 +11,15 @@ const buildDay = (year: number, month: number, date: number): string =>
 export const splitDay = (text: string): [number, number, number] =>
   text.split("-").map(Number) as [number, number, number];
 
+/** Returns the day of an instant in a time zone, such as `2027-03-01`. The Swedish locale produces this format. */
+export const toLocalDay = (
+  instant: string | number,
+  timeZone: string | undefined,
+): string => new Date(instant).toLocaleDateString("sv-SE", timeZone ? { timeZone } : {});
+
+export const getToday = (timeZone: string | undefined): string =>
+  toLocalDay(Date.now(), timeZone);
+
 export function addDays(day: string, days: number): string {
   const [year, month, date] = splitDay(day);
   return buildDay(year, month, date + days);

@@ -3,8 +3,8 @@
 import type { VNode } from "preact";
 import type { BankStatement, BillingSettings, ChargeRun } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { getToday } from "../invoices/fields.tsx";
 import { formatDay, formatMoney } from "../language/format.ts";
+import { getToday } from "../language/period.ts";
 import {
   type Figures,
   findWaitingSteps,

@@ -8,7 +8,7 @@ import { useLocation } from "preact-iso/router";
 import type { Booking, Resource } from "../api/api.ts";
 import { type Loadable, useApi } from "../api/hooks.ts";
 import { formatDayParts } from "../language/format.ts";
-import { addDays, firstOfMonth, parseDay } from "../language/period.ts";
+import { addDays, firstOfMonth, getToday, parseDay } from "../language/period.ts";
 import { toWallClock } from "../marketplace/wall-clock.ts";
 import { formatPeriodName } from "../money/calendar.ts";
 import { WhenLoaded } from "../ui/loaded.tsx";
@@ -16,7 +16,6 @@ import {
   computeOccupancy,
   type Day,
   firstOfWeek,
-  getToday,
   lastOfMonth,
   listMonths,
   listWeek,

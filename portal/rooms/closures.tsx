@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { formatPeriod } from "../language/format-period.ts";
 import { dateLocale } from "../language/language.ts";
-import { addDays } from "../language/period.ts";
+import { addDays, getToday } from "../language/period.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
@@ -16,7 +16,6 @@ import {
   removeClosure,
   type SpecialDay,
 } from "./closed-days.ts";
-import { getToday } from "./days.ts";
 import { explain, t } from "./words.ts";
 
 interface Props {

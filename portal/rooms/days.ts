@@ -4,14 +4,10 @@
  */
 import type { Availability, Booking, Resource } from "../api/api.ts";
 import { addDays, firstOfMonth } from "../language/period.ts";
-import { toWallClock } from "../marketplace/wall-clock.ts";
 
 export type Day = Availability["days"][number];
 export type Slot = Day["slots"][number];
 export type Occupancy = "free" | "partly" | "full" | "none";
-
-export const getToday = (timeZone: string): string =>
-  toWallClock(Date.now(), timeZone).slice(0, 10);
 
 export const firstOfWeek = (date: string): string =>
   addDays(date, -((new Date(date).getUTCDay() + 6) % 7));

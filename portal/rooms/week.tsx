@@ -8,7 +8,7 @@ import { useAllPages, useApi } from "../api/hooks.ts";
 import { formatDayParts, formatTime } from "../language/format.ts";
 import { formatPeriod } from "../language/format-period.ts";
 import { dateLocale, locale } from "../language/language.ts";
-import { addDays, parseDay, toInstants } from "../language/period.ts";
+import { addDays, getToday, parseDay, toInstants } from "../language/period.ts";
 import { useIsPaid } from "../payments/use-is-paid.ts";
 import { t as paymentTexts } from "../payments/words.ts";
 import { useBuilding } from "../shell/person.ts";
@@ -16,7 +16,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { PagedList, WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
-import { computeOccupancy, firstOfWeek, getToday, listWeek } from "./days.ts";
+import { computeOccupancy, firstOfWeek, listWeek } from "./days.ts";
 import {
   AddRoom,
   formatFullDay,

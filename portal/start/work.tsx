@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { getToday } from "../invoices/fields.tsx";
+import { getToday } from "../language/period.ts";
 import { formatPeriodName } from "../money/calendar.ts";
 import {
   type Figures,

@@ -15,7 +15,7 @@ const { imports } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"))
  * are not matched.
  */
 const SPECIFIER =
-  /(?:\bfrom|\bimport\s*\(?|\bnew URL\()\s*"(\.{1,2}\/[^"]+\.ts|#[^"]+)"/g;
+  /(?:\bfrom|\bimport\s*\(?|\bnew URL\()\s*"(\.{1,2}\/[^"]+\.tsx?|#[^"]+)"/g;
 
 export interface Import {
   /** The importing file. Both `from` and `to` are relative to the repository's root. */

@@ -7,7 +7,7 @@ import { type Import, parseImports } from "../../scripts/testing/specifiers.ts";
 
 function listSources(folder: string): string[] {
   return readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(".ts") && !/^(dist|node_modules)\//.test(name))
+    .filter((name) => /\.tsx?$/.test(name) && !/^(dist|node_modules)\//.test(name))
     .map((name) => join(folder, name));
 }
 
@@ -234,9 +234,9 @@ describe("import rules", () => {
 describe("the import checker", () => {
   it("parses default, type, dynamic and side-effect imports and re-exports, and skips packages", () => {
     const source =
-      'import a from "../x.ts";\nimport type { B } from "./b.ts";\nexport * from "./c.ts";\nawait import("./d.ts");\nimport "./e.ts";\nimport z from "zod";';
+      'import a from "../x.tsx";\nimport type { B } from "./b.ts";\nexport * from "./c.ts";\nawait import("./d.ts");\nimport "./e.ts";\nimport z from "zod";';
     expect(parseImports("services/a/model.ts", source).map(({ to }) => to)).toEqual([
-      "services/x.ts",
+      "services/x.tsx",
       "services/a/b.ts",
       "services/a/c.ts",
       "services/a/d.ts",
@@ -282,7 +282,7 @@ describe("the import checker", () => {
 });
 
 describe("import cycles between files, including type imports", () => {
-  const FOLDERS = ["services", "mixins", "scripts/new-domain/template"];
+  const FOLDERS = ["services", "mixins", "portal", "scripts/new-domain/template"];
   const identity = (file: string): string => file;
 
   it.each(FOLDERS)("%s/ has no import cycle", (folder) => {

@@ -7,7 +7,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
-import { getToday } from "../../invoices/fields.tsx";
+import { getToday } from "../../language/period.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { CheckField, Field } from "../../ui/fields.tsx";

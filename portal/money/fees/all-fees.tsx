@@ -5,7 +5,7 @@ import { useLocation } from "preact-iso/router";
 import { useApi } from "../../api/hooks.ts";
 import { formatSum } from "../../data-table/column.ts";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
-import { getToday } from "../../invoices/fields.tsx";
+import { getToday } from "../../language/period.ts";
 import { texts } from "../../language/texts.ts";
 import { inBuilding } from "../../shell/address.ts";
 import { useBuilding } from "../../shell/person.ts";

@@ -1,7 +1,6 @@
 import type { VNode } from "preact";
 import type { Invoice } from "../../api/api.ts";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
-import { toLocalDay } from "../../invoices/fields.tsx";
 import {
   describeStatus,
   getSignedTotal,
@@ -11,6 +10,7 @@ import {
 } from "../../invoices/parts.tsx";
 import { t as invoiceTexts, lineKinds } from "../../invoices/words.ts";
 import { appendPeriod, formatDay } from "../../language/format.ts";
+import { toLocalDay } from "../../language/period.ts";
 import { t as feeTexts } from "../fees/words.ts";
 import { FlatLinks, joinFlatNames, useFlats } from "../flats.tsx";
 import { t } from "./words.ts";

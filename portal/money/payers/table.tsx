@@ -2,10 +2,10 @@
 import type { ComponentProps, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
-import { toLocalDay } from "../../invoices/fields.tsx";
 import { useZones } from "../../invoices/parts.tsx";
 import { t as invoiceTexts } from "../../invoices/words.ts";
 import { formatDay } from "../../language/format.ts";
+import { toLocalDay } from "../../language/period.ts";
 import { useBuildingNames, useScope } from "../../shell/scope.tsx";
 import { t as feeTexts } from "../fees/words.ts";
 import { type Flat, FlatLinks, joinFlatNames } from "../flats.tsx";
