@@ -57,15 +57,7 @@ export async function readConsumerStats(backbone: Backbone) {
     }));
     return { ...queue, ...summarize(rates, groups), eventTypes };
   };
-  const lacksDurations = ({ figure, perMinute, durations }: Rate): boolean =>
-    figure === "handled" && perMinute > 0 && !durations;
-  return {
-    queues: await Promise.all(queues.map(addStats)),
-    waitingInOutboxes,
-    nodesWithoutTimes: reports.flatMap(({ node, traffic }) =>
-      traffic?.some(lacksDurations) ? node : [],
-    ),
-  };
+  return { queues: await Promise.all(queues.map(addStats)), waitingInOutboxes };
 }
 
 function summarize(rates: readonly Rate[] = [], groups: readonly DeadLetterGroup[] = []) {

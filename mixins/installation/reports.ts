@@ -49,8 +49,6 @@ export interface NodeReport {
   lacksRabbitmq: boolean;
   /** A node that stops removes this field. */
   vhost?: Vhost | null;
-  /** Always true. Nodes of release 1.9.0 take a node without it for one that ignores pauses. */
-  canPause?: true;
   /** Whether `runsUntil` lies in the future. It is not stored, but computed by the query. */
   isRunning?: boolean;
 }
@@ -223,10 +221,7 @@ export class NodeReports {
         [
           {
             $replaceWith: {
-              $mergeObjects: [
-                { $literal: { ...report, workers, canPause: true } },
-                times,
-              ],
+              $mergeObjects: [{ $literal: { ...report, workers } }, times],
             },
           },
         ],

@@ -14,7 +14,7 @@ export interface IdempotencyKeyMeta {
    */
   idempotency?: { action: string; key: string };
   /**
-   * Is used instead of `idempotency` if the response contains a secret. Nodes of 1.9.0 send and read such a key
+   * Is used instead of `idempotency` if the response contains a secret. Nodes of 2.0.0 send and read such a key
    * only under this name.
    */
   idempotencyOfSecret?: { action: string; key: string };

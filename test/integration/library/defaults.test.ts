@@ -217,12 +217,3 @@ it("a transaction inside one of another broker is rejected, but works after that
   await afterwards.promise;
   expect(await ground.all("other", "people")).toHaveLength(1);
 });
-
-it("the options of release 1.9.0 are accepted, unless they ask for an unsafe behaviour", () => {
-  const create = (options) => () => backbone({ ...ground.options, ...options });
-  expect(
-    create({ defaults: "1.8", delayInserts: false, restoreInput: false }),
-  ).not.toThrow();
-  for (const options of [{ defaults: "1.7" }, { delayInserts: true }])
-    expect(create(options)).toThrow("docs/upgrading.md");
-});

@@ -9,20 +9,17 @@ import { pathToFileURL } from "node:url";
 import { expect, it } from "@jest/globals";
 import * as today from "#backbone";
 import { checkHealth } from "#backbone/operations";
-import { replCommands } from "#backbone/repl";
 import { extractLastRelease, hasLastRelease } from "#harness/releases";
 import { waitFor } from "#harness/waits";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
-const RELEASE_1_9_0 = "4002f341";
-
 const defer = deferPerTest();
 
-function loadLibrary(commit?: string) {
+function loadLibrary() {
   const folder = mkdtempSync(join(tmpdir(), "residents-library-"));
   defer(() => rmSync(folder, { recursive: true }));
-  extractLastRelease(folder, ["mixins"], commit);
+  extractLastRelease(folder, ["mixins"]);
   return import(pathToFileURL(join(folder, "mixins/index.ts")).href);
 }
 
@@ -93,54 +90,5 @@ function loadLibrary(commit?: string) {
     );
     const alarms = problems.filter(({ code }) => code !== "jobs_waiting");
     expect(alarms).toMatchObject([{ code: "jobs_unclaimed", subject: "printing" }]);
-  },
-);
-
-(hasLastRelease() ? it : it.skip)(
-  "the command `monitor` shows what the nodes of release 1.9.0 know, and says what is missing",
-  async () => {
-    const ground = await libraryGround(defer);
-    const earlier = await loadLibrary(RELEASE_1_9_0);
-    const cluster = { transporter: "Fake", namespace: ground.options.database("bus") };
-    const start = (library, names, relay) =>
-      ground.start(
-        names.map((name) => ({
-          name,
-          mixins: [library.consumerMixin()],
-          consumes: { "order.placed": () => {} },
-        })),
-        {},
-        { middlewares: [library.backbone({ ...ground.options, relay })], ...cluster },
-      );
-    const old = await start(earlier, ["shipping"], true);
-    const node = await start(today, ["mail"], false);
-    await node.getLocalService("mail").transaction(null, async (tx) => {
-      for (const n of [1, 2, 3]) tx.publish("order.placed", { n });
-    });
-    const waitForMonitor = async (service, pattern) => {
-      let text = "";
-      const command = replCommands({ print: (printed) => (text = printed) }).find(
-        ({ completable }) => completable.name === "monitor",
-      );
-      const isShown = async () => {
-        await Promise.all([old, node].map(({ backbone }) => backbone.reports.beat()));
-        await command.action(node, { service, options: {} });
-        return pattern.test(text);
-      };
-      await waitFor(isShown, { message: () => `${pattern} in:\n${text}` });
-      return text;
-    };
-    expect(
-      await waitForMonitor(
-        undefined,
-        /^mail +0 +0 +0 +- +3 +- +-\nshipping +0 +0 +0 +- +3 +- +-$/m,
-      ),
-    ).toContain("Missing: handling times, ages and event types");
-
-    await start(today, [], true);
-    await waitForMonitor("mail", /^order\.placed +0 +0 +- +3 +[\d.]+ m?s /m);
-    expect(
-      await waitForMonitor("shipping", /^\(unknown\) +0 +0 +- +3 +- +-$/m),
-    ).toContain(`Missing: the handling times and event types of ${old.nodeID}`);
   },
 );

@@ -32,7 +32,7 @@ it.each([
     { ...urls, retention: { inboxDays: 0 } },
     "retention.inboxDays must be a whole number from 1",
   ],
-  [{ ...urls, defaults: "1.9" }, "defaults must be left out"],
+  [{ ...urls, defaults: "1.8" }, "defaults is not an option"],
   [{ ...urls, retention: 7 }, "retention must be an object"],
   [{ ...urls, relayOptions: { lease: 1 } }, "relayOptions.lease is not an option"],
   [{ ...urls, database: "shop" }, "database must be a function"],

@@ -23,7 +23,7 @@ export interface Rate {
   /** The event type, or an empty string for the events that were not counted by type. */
   eventType: string;
   perMinute: number;
-  /** The handling times of the counted events. Nodes of release 1.9.0 don't report them. */
+  /** The handling times of the counted events. Only the figure `handled` has them. */
   durations?: Durations;
 }
 

@@ -225,7 +225,7 @@ interface ErrorFields {
 }
 
 /** Returns whether a call has failed because no running node has the action. */
-export const isActionMissing = (error: unknown): boolean =>
+const isActionMissing = (error: unknown): boolean =>
   /^ServiceNot(Found|Available)Error$/.test(String(getField(error, "name")));
 
 /** Formats an error for the terminal: its message, followed by any invalid fields, but without a stack trace. */

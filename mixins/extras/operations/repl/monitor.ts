@@ -1,16 +1,11 @@
 /** The REPL command `monitor`, which shows each consuming service's backlog, dead letters and handling times. */
 import type { ConsumerStats, HandlingStats } from "../../../health/consumer-stats.ts";
 import type { Flow } from "../../../health/flow.ts";
-import { type CommandDef, isActionMissing, UsageError } from "./command.ts";
+import { type CommandDef, UsageError } from "./command.ts";
 import { type Column, formatAge, formatTable } from "./table.ts";
 
-type Queue = Flow["queues"][number] & Partial<ConsumerStats["queues"][number]>;
-type EventType = NonNullable<Queue["eventTypes"]>[number];
-
-/** The response of `relay.monitor`, or that of `relay.flow` if only relays of release 1.9.0 are running. */
-interface Stats extends Partial<Omit<ConsumerStats, "queues">> {
-  queues: Queue[];
-}
+type Queue = ConsumerStats["queues"][number];
+type EventType = Queue["eventTypes"][number];
 
 /** Idle event types fill the table only up to this many rows, so that they don't push the others off the screen. */
 const MAX_ROWS_WITH_IDLE = 20;
@@ -26,10 +21,7 @@ export const monitor: CommandDef = {
     return queues.map(({ service }) => service);
   },
   async run(ask, { service }) {
-    const stats: Stats = await ask("relay.monitor").catch((error: unknown) => {
-      if (isActionMissing(error)) return ask("flow");
-      throw error;
-    });
+    const stats: ConsumerStats = await ask("relay.monitor");
     const queues = stats.queues.filter(
       (queue) => service === undefined || queue.service === service,
     );
@@ -79,10 +71,10 @@ const figure = <T>(title: string, value: Column<T>["value"]): Column<T> => ({
   right: true,
 });
 
-const HANDLING_COLUMNS: Column<Partial<HandlingStats>>[] = [
+const HANDLING_COLUMNS: Column<HandlingStats>[] = [
   figure("dead letters", (row) => row.deadLetters),
   figure("oldest", (row) => row.oldestDeadLetterAt && formatAge(row.oldestDeadLetterAt)),
-  figure("events/min", (row) => Math.ceil(row.perMinute ?? 0)),
+  figure("events/min", (row) => Math.ceil(row.perMinute)),
   figure("median", (row) => formatDuration(row.medianMs)),
   figure("p95", (row) => formatDuration(row.p95Ms)),
 ];
@@ -107,18 +99,10 @@ function describeQueue({ pause, consumers, failuresPerMinute }: Queue): string {
   return failuresPerMinute > 0 ? `${Math.ceil(failuresPerMinute)} failures/min` : "";
 }
 
-function listNotes({ queues, nodesWithoutTimes, waitingInOutboxes }: Stats): string[] {
+function listNotes({ queues, waitingInOutboxes }: ConsumerStats): string[] {
   const notes = ["Rates and handling times cover the last minute, on all nodes."];
   if (queues.some(({ deadLetters }) => deadLetters > 0))
     notes.push("`dlq groups` shows the causes of the dead letters.");
-  if (!nodesWithoutTimes)
-    notes.push(
-      "Missing: handling times, ages and event types, because only relays of release 1.9 are running.",
-    );
-  else if (nodesWithoutTimes.length > 0)
-    notes.push(
-      `Missing: the handling times and event types of ${nodesWithoutTimes.join(", ")} (release 1.9).`,
-    );
   if (waitingInOutboxes)
     notes.push(`Events that wait to be published: ${waitingInOutboxes}. See \`outbox\`.`);
   return notes;
