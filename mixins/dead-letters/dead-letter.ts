@@ -31,9 +31,9 @@ export interface AttemptsEntry {
   eventType: string;
   /** When the event last failed or was postponed. The TTL index deletes the document based on this time. */
   at: Date;
-  /** The same time as `at`, but taken from MongoDB's clock. Documents of earlier releases don't have it. */
-  seenAt?: Date;
-  /** The ids of the people whose deletion erases the failures' messages. Documents of earlier releases don't have it. */
+  /** The same time as `at`, but taken from MongoDB's clock. */
+  seenAt: Date;
+  /** The ids of the people whose deletion erases the failures' messages. It is absent if there are none. */
   people?: string[];
   failures: FailedAttempt[];
 }

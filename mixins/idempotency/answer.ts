@@ -19,7 +19,7 @@ export interface ResponseDoc {
   answer: string;
   /** The JSON of the HTTP status and headers that the action has set in `ctx.meta`, if any. */
   httpMeta?: string;
-  /** The id of the caller. It is absent in erased responses, and in responses that earlier releases have stored. */
+  /** The id of the caller. It is absent in erased responses. */
   actorId?: string;
   /** The encrypted JSON of a response that contains a secret. If this is set, `answer` is `ERASED_RESPONSE`. */
   sealed?: string;

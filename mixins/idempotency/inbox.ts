@@ -27,12 +27,12 @@ export interface InboxEntry {
   /** `ignored` means that the event has reached the queue, but no handler has run for it. */
   result: "handled" | "ignored";
   /**
-   * Why the event was ignored. Entries that release 1.0.0 stored have no reason.
+   * Why the event was ignored.
    * - `condition`: the handler's `when` has rejected the event.
    * - `no handler`: the node had no handler for the event's type.
    * - `in no outbox`: there was no handler, and the event can't be sent again, because no outbox has it.
    */
-  reason?: "condition" | "no handler" | "in no outbox" | null;
+  reason?: "condition" | "no handler" | "in no outbox";
 }
 
 /**
@@ -46,7 +46,7 @@ export const SKIPPED_FILTER: Filter<InboxEntry> = {
 /** Matches the entries of skipped events that may still be in an outbox, so that the relay can send them again. */
 export const RECOVERABLE_FILTER: Filter<InboxEntry> = {
   result: "ignored",
-  reason: { $in: [null, "no handler"] },
+  reason: "no handler",
 };
 
 export const inboxKey = (consumer: string, eventId: string): string =>

@@ -8,7 +8,6 @@
  */
 
 import { randomUUID } from "node:crypto";
-import { isDate } from "node:util/types";
 import type { Collection, Db, Document, Filter } from "mongodb";
 import type { Untyped } from "../base/contracts/contract.ts";
 import { dropIndexes } from "../base/mongo/drop-indexes.ts";
@@ -286,18 +285,7 @@ export async function findEarliestDueAt(
   kinds: readonly string[],
 ): Promise<Date | undefined> {
   const options = { sort: { dueAt: 1 }, projection: { dueAt: 1 } } as const;
-  const filter = buildJobFilter(lanes, kinds);
-  const earliestJob = await jobs.findOne(filter, options);
-  if (!earliestJob || isDate(earliestJob.dueAt)) return earliestJob?.dueAt;
-  // Release 1.0.0 stored `dueAt` unconverted, even as a string or a number. Such values sort before all dates and never
-  // become due, so convert them to dates.
-  const dueAt = {
-    $convert: { input: "$dueAt", to: "date", onError: "$$NOW", onNull: "$$NOW" },
-  };
-  await jobs.updateMany({ ...filter, dueAt: { $not: { $type: "date" } } }, [
-    { $set: { dueAt } },
-  ]);
-  return new Date(0);
+  return (await jobs.findOne(buildJobFilter(lanes, kinds), options))?.dueAt;
 }
 
 const buildJobFilter = (

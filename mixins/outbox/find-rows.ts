@@ -17,7 +17,7 @@ import { OUTBOX, type OutboxRow } from "./row.ts";
 const MAX_SEARCHED_ROWS = 100_000;
 const MAX_TIME_EXPIRED = 50;
 
-export type TracedRow = Omit<OutboxRow, "arrived" | "publishedAt"> & {
+export type TracedRow = Omit<OutboxRow, "arrived"> & {
   /** The time of the publication, or null if the row still waits. */
   publishedAt: Date | null;
   /** Set while the event is delayed, and so is not in the outbox yet. */
@@ -41,10 +41,10 @@ async function addPublicationTimes(db: Db, rows: OutboxRow[]): Promise<TracedRow
     db,
     rows.map(({ _id }) => _id),
   );
-  return rows.map(({ arrived: _, publishedAt = null, ...row }) => ({
+  return rows.map(({ arrived: _, ...row }) => ({
     ...row,
     // A row that waits to be sent again is shown as unpublished, even if it was published before.
-    publishedAt: row.waits ? null : (times.get(row._id) ?? publishedAt),
+    publishedAt: row.waits ? null : (times.get(row._id) ?? null),
   }));
 }
 

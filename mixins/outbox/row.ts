@@ -47,11 +47,6 @@ export interface OutboxRow extends SendableRow {
   person?: string;
   /** The ids of further such people, if the contract has `alsoOf`. */
   otherPeople?: string[];
-  /**
-   * The time of publication. Only rows of earlier releases have it. The relay leaves the row unchanged, and records the
-   * publication in a separate document, a receipt.
-   */
-  publishedAt?: Date | null;
 }
 
 /** An empty timestamp, which MongoDB replaces with the cluster time when it inserts the document. */
@@ -65,7 +60,6 @@ export const SET_BY_SERVER = new Timestamp({ t: 0, i: 0 });
 export const STREAMED_ROWS: Filter<OutboxRow> = {
   waits: { $exists: false },
   failed: { $exists: false },
-  publishedAt: null,
 };
 /**
  * Matches the rows that wait for the relay's periodic sweep to send them again, even if they have been published
@@ -106,8 +100,8 @@ export function getWaitStart({
   timestamp,
   arrived,
   waits,
-}: Pick<OutboxRow, "timestamp" | "waits"> & Partial<Pick<OutboxRow, "arrived">>): Date {
-  const writtenAtMs = (arrived?.t ?? 0) * 1_000;
+}: Pick<OutboxRow, "timestamp" | "waits" | "arrived">): Date {
+  const writtenAtMs = arrived.t * 1_000;
   const isBackdated = writtenAtMs - timestamp.getTime() > BACKDATED_AFTER_MS;
   return waits ?? (isBackdated ? new Date(writtenAtMs) : timestamp);
 }

@@ -10,6 +10,7 @@ import {
   getWaitStart,
   OUTBOX,
   type OutboxRow,
+  SET_BY_SERVER,
   STREAMED_ROWS,
   WAITING_ROWS,
 } from "./row.ts";
@@ -56,10 +57,5 @@ async function loadNewRowsFilter(db: Db): Promise<Filter<OutboxRow>> {
     {},
     { sort: { upTo: -1 }, projection: { upTo: 1 } },
   );
-  return latestReceipt
-    ? { ...STREAMED_ROWS, arrived: { $gt: latestReceipt.upTo } }
-    : { ...STREAMED_ROWS, ...HAS_ARRIVAL_TIME };
+  return { ...STREAMED_ROWS, arrived: { $gt: latestReceipt?.upTo ?? SET_BY_SERVER } };
 }
-
-/** Excludes the rows of earlier releases, which have no insertion time (`arrived`). */
-const HAS_ARRIVAL_TIME: Filter<OutboxRow> = { arrived: { $exists: true } };

@@ -72,13 +72,11 @@ export const isOutboxInsert = (
 ): boolean => ns?.coll === outbox && databases.includes(ns.db);
 /**
  * Returns whether an outbox row was inserted by restoring a backup. `arrived` is the time of the row's original insert.
- * If that is longer before this commit than any transaction can last, the row was restored. Rows of earlier releases
- * have no `arrived`, and count as restored if they are already published.
+ * If that is longer before this commit than any transaction can last, the row was restored. So was a row without
+ * that field, which the next start converts.
  */
 export const isFromBackup = ({ clusterTime, fullDocument: row }: InsertEvent): boolean =>
-  row.arrived
-    ? ((clusterTime?.t ?? 0) - row.arrived.t) * 1_000 > LONGEST_TRANSACTION_MS
-    : Boolean(row.publishedAt);
+  ((clusterTime?.t ?? 0) - (row.arrived?.t ?? 0)) * 1_000 > LONGEST_TRANSACTION_MS;
 /**
  * Builds the stream's pipeline for a MongoDB version. From 7.0 on, it splits oversized events, which would otherwise
  * end the stream.

@@ -98,7 +98,7 @@ async function findRetryingEventIds(
   if (eventIds.length === 0) return [];
   return libraryCollection<AttemptsEntry>(db, ATTEMPTS).distinct("eventId", {
     _id: { $in: eventIds.map((eventId) => inboxKey(consumer, eventId)) },
-    $expr: { $gte: [{ $ifNull: ["$seenAt", "$at"] }, failedAfter] },
+    seenAt: { $gte: failedAfter },
   });
 }
 

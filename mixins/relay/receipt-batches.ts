@@ -180,12 +180,8 @@ export class ReceiptBatches {
   }
 }
 
-/**
- * Returns the latest insert time (`arrived`) of the rows. Rows that an earlier release wrote lack that field, and are
- * ignored.
- */
 const computeLatestInsertTime = (rows: readonly ReceiptRow[]): Timestamp =>
   rows.reduce(
-    (latest, { arrived }) => (arrived?.greaterThan(latest) ? arrived : latest),
+    (latest, { arrived }) => (arrived.greaterThan(latest) ? arrived : latest),
     SET_BY_SERVER,
   );

@@ -47,17 +47,11 @@ export const REFUSED_TOO_LONG =
  * full a duplicate, and their consumers remember a handled event only for `inboxRetentionMs`.
  */
 export function isRefusedTooLong(
-  {
-    refused,
-    arrived: insertedAt,
-    timestamp,
-  }: Pick<OutboxRow, "refused" | "arrived" | "timestamp">,
+  { refused, arrived }: Pick<OutboxRow, "refused" | "arrived">,
   now: number,
   inboxRetentionMs: number,
 ): boolean {
-  // Rows that an earlier release wrote have no insert time (the field `arrived`), so the event's timestamp is used
-  // instead.
-  const writtenAt = insertedAt ? insertedAt.t * 1_000 : timestamp.getTime();
+  const writtenAt = arrived.t * 1_000;
   return (
     refused !== undefined && now - writtenAt > inboxRetentionMs * MAX_SHARE_OF_RETENTION
   );

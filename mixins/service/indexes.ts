@@ -1,11 +1,9 @@
 /** Creates the collections and indexes that the library needs in every service's database. All steps are idempotent. */
 
-import type { Collection, Db, IndexDescription } from "mongodb";
-import { dropIndexes } from "../base/mongo/drop-indexes.ts";
+import type { Db, IndexDescription } from "mongodb";
 import { libraryCollection, toPrefixedName } from "../base/mongo/library-collection.ts";
 import { makeIndexes, toTtlSeconds } from "../base/mongo/make-indexes.ts";
 import { rejectNameCollisions, withoutField } from "../base/mongo/name-collisions.ts";
-import type { Doc } from "../base/mongo/session-collection.ts";
 import { DAY_S } from "../base/util/time/clock.ts";
 import {
   ATTEMPTS,
@@ -16,12 +14,11 @@ import {
 import { IDEMPOTENCY } from "../idempotency/answer.ts";
 import { INBOX } from "../idempotency/inbox.ts";
 import { FAILED_JOBS } from "../jobs/failed-jobs.ts";
-import { moveFailedJobs } from "../jobs/upgrade.ts";
+import { migrateLibraryData } from "../migrations/index.ts";
 import type { Retention } from "../options.ts";
 import { DELAYED_EVENTS } from "../outbox/delayed-events.ts";
 import { ERASED } from "../outbox/erased-people.ts";
 import { prepareLockCollection } from "../outbox/lock.ts";
-import { migrateOldRows } from "../outbox/migrate-old-rows.ts";
 import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
 
@@ -47,13 +44,6 @@ const buildTtlIndex = (field: string, seconds: number): IndexDescription => ({
   partialFilterExpression: { [field]: { $exists: true } },
   expireAfterSeconds: seconds,
 });
-
-/** Drops the TTL index of release 1.0.0, which has no filter, and so would expire the application's documents too. */
-async function dropUnfilteredExpiry(collection: Collection<Doc>): Promise<void> {
-  const oldIndex = (await collection.indexes()).find(({ name }) => name === "at_1");
-  if (oldIndex?.expireAfterSeconds !== undefined && !oldIndex.partialFilterExpression)
-    await dropIndexes(collection, ["at_1"]);
-}
 
 /**
  * Checks that the application does not use the names of the library's collections.
@@ -146,10 +136,5 @@ export async function ensureBackboneIndexes(
       db.createCollection(toPrefixedName(db, DELAYED_EVENTS)),
     ]),
   ]);
-  await Promise.all(
-    [IDEMPOTENCY, INBOX, ATTEMPTS].map((name) =>
-      dropUnfilteredExpiry(libraryCollection<Doc>(db, name)),
-    ),
-  );
-  await Promise.all([migrateOldRows(db), moveFailedJobs(db)]);
+  await migrateLibraryData(db);
 }

@@ -44,7 +44,8 @@ const findCrossDomainImports = (candidates: readonly Import[]): Import[] =>
 
 /** The library's layers, from bottom to top. */
 const LIBRARY_LAYERS = `base/util base/contracts base/mongo base/amqp base/telemetry
-  outbox idempotency options.ts settings.ts installation backbone.ts jobs dead-letters consumer relay health service
+  outbox idempotency options.ts settings.ts installation backbone.ts jobs dead-letters consumer relay health
+  migrations service
   extras/db extras/operations extras/testing index.ts entries`.split(/\s+/);
 /** Returns a library file's index in `LIBRARY_LAYERS`. Mixin and middleware files count as `service`. */
 const getLibraryLayer = (file: string): number =>

@@ -23,15 +23,10 @@ export const hasLastRelease = (): boolean =>
 /**
  * Extracts files of the last release from the Git history into an existing folder. They use this checkout's packages.
  * @param paths the files and folders to extract, such as `mixins`
- * @param commit the commit of an earlier release to extract instead
  */
-export function extractLastRelease(
-  folder: string,
-  paths: readonly string[],
-  commit = LAST_RELEASE.commit,
-): void {
+export function extractLastRelease(folder: string, paths: readonly string[]): void {
   execFileSync("tar", ["-x", "-C", folder], {
-    input: execFileSync("git", ["archive", commit, ...paths], GIT_OPTIONS),
+    input: execFileSync("git", ["archive", LAST_RELEASE.commit, ...paths], GIT_OPTIONS),
   });
   symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
 }

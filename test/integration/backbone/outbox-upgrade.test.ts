@@ -13,6 +13,8 @@ import {
 } from "#harness/probe-domain";
 import { waitFor } from "#harness/waits";
 import { getRetentionSettings } from "#shared/node/backbone";
+import { findEventRows } from "../../../mixins/outbox/find-rows.ts";
+import { deleteExpiredRows } from "../../../mixins/outbox/retention.ts";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { countPendingRows } from "../../../mixins/outbox/waiting-rows.ts";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
@@ -49,7 +51,9 @@ it("after an upgrade, the relay sends an old outbox's unpublished rows once and 
   // Every earlier release created this collection. The upgrade uses it to distinguish the library's outbox from an
   // application's own collection of that name.
   await db.createCollection("dead_letter_audit");
-  const marked = Array.from({ length: ROWS }, (_, n) => buildRow(n, new Date()));
+  const marked = Array.from({ length: ROWS }, (_, n) =>
+    buildRow(n, new Date(Date.now() - 3_600_000)),
+  );
   const waiting = Array.from({ length: ROWS }, (_, n) => buildRow(n, null));
   await outbox.insertMany([...marked, ...waiting]);
 
@@ -71,10 +75,11 @@ it("after an upgrade, the relay sends an old outbox's unpublished rows once and 
   // The next node that starts must not mark the rows as pending again.
   await ensureBackboneIndexes(db, getRetentionSettings(world.env));
   expect(await countPendingRows(db)).toBe(0);
-
-  // The old TTL index is kept until no rows with `publishedAt` remain, because it deletes those rows.
-  expect(await outbox.indexExists(OLD_INDEX)).toBe(true);
-  await outbox.deleteMany({ publishedAt: { $ne: null } });
-  await ensureBackboneIndexes(db, getRetentionSettings(world.env));
   expect(await outbox.indexExists(OLD_INDEX)).toBe(false);
+
+  // A published row keeps its time of publication, and expires by it.
+  const [{ _id: oldId, publishedAt }] = marked;
+  expect(await findEventRows(db, oldId)).toMatchObject([{ publishedAt }]);
+  await deleteExpiredRows(db, new Date(Date.now() - 60_000), () => true);
+  expect(await outbox.distinct("_id", { eventId: { $exists: true } })).toEqual(ids);
 });

@@ -3,6 +3,7 @@ import { describe, expect, it, jest } from "@jest/globals";
 import { ObjectId } from "mongodb";
 import { consumerMixin, jobsMixin } from "#backbone";
 import { waitFor } from "#harness/waits";
+import { migrateLibraryData } from "../../../mixins/migrations/index.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
@@ -202,10 +203,15 @@ describe("loosely typed job options", () => {
 
   it("a job that 1.0.0 stored with a string as dueAt still runs", async () => {
     await schedule({ kind: "add", key: "old", dueAt, data: { id: "old" } });
-    await broker.backbone
-      .database("shop")
+    const db = broker.backbone.database("shop");
+    await db
       .collection("jobs")
       .updateOne({ _id: "add/old" }, { $set: { dueAt: "2020-01-01T00:00:00.000Z" } });
+    await db
+      .collection("inbox")
+      .createIndex({ at: 1 }, { expireAfterSeconds: 2_592_000 });
+    await migrateLibraryData(db);
+    expect(await db.collection("inbox").indexExists("at_1")).toBe(false);
     await schedule({ kind: "add", data: { id: "new" } });
     expect([await waitForCount("old"), await waitForCount("new")]).toEqual([2, 2]);
   });

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import DbService from "moleculer-db";
 import { MongoClient } from "mongodb";
-import { backbone, consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { OutboxAdapter } from "#backbone/db";
 import { isolate } from "#backbone/testing";
 import { testServers } from "#harness/servers";

@@ -6,7 +6,7 @@ import type { Db } from "mongodb";
 import { TRANSACTION_OPTIONS } from "../base/mongo/client.ts";
 import { dropIndexes } from "../base/mongo/drop-indexes.ts";
 import { libraryCollection } from "../base/mongo/library-collection.ts";
-import { FAILED_JOBS, type FailedJobDoc } from "./failed-jobs.ts";
+import { FAILED_JOBS, type FailedJobDoc } from "../jobs/failed-jobs.ts";
 
 const NAMESPACE_NOT_FOUND = 26;
 const FIELD_EXISTS = { $exists: true };
