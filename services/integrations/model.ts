@@ -77,7 +77,7 @@ export interface DeliveryDoc {
   payload: object;
   /**
    * The ids of the users whose personal data may be in the payload. These data are erased when one of their accounts is
-   * deleted. Earlier releases stored a single id.
+   * deleted.
    */
   person?: string | string[];
   status: "waiting" | "delivered" | "failed" | "dropped";

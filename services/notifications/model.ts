@@ -80,10 +80,7 @@ export interface NotificationDoc {
    */
   wasUnread?: true;
   createdAt: Date;
-  /**
-   * When an in-app notification was created, or last marked as read or unread. Notifications of earlier releases lack
-   * this field.
-   */
+  /** When an in-app notification was created, or last marked as read or unread. */
   updatedAt?: Date;
   /** When the notification was sent, failed or was dropped. It is null while the notification is queued. */
   settledAt: Date | null;

@@ -39,6 +39,7 @@ import { listContacts, mailContact } from "./letters/emergency.ts";
 import { mailInvitation } from "./letters/invitation.ts";
 import { mailInvoice } from "./letters/invoice.ts";
 import { blankMessages } from "./migrations/blank-messages.ts";
+import { completeDocuments } from "./migrations/complete-documents.ts";
 import { lowerRoleIds } from "./migrations/lower-role-ids.ts";
 import { scheduleMissedWithdrawals } from "./migrations/missed-withdrawals.ts";
 import { upgradeAuthors } from "./migrations/upgrade-authors.ts";
@@ -51,7 +52,13 @@ import { withdrawUnreadable } from "./withdrawal/withdraw.ts";
 export default domain(notifications, {
   reads: NOTIFICATIONS,
   indexes: (db, { env }) => ensureIndexes(db, env.NOTIFICATION_RETENTION_DAYS),
-  migrations: [lowerRoleIds, upgradeAuthors, blankMessages, scheduleMissedWithdrawals],
+  migrations: [
+    lowerRoleIds,
+    upgradeAuthors,
+    blankMessages,
+    scheduleMissedWithdrawals,
+    completeDocuments,
+  ],
   async prepare(backbone) {
     await loadFirm(backbone.env);
     await sampleFailures(backbone);

@@ -1,7 +1,7 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion } from "#backbone/basics";
-import { dropIndexes, makeIndexes, toTtlSeconds } from "#backbone/support";
+import { makeIndexes, toTtlSeconds } from "#backbone/support";
 import { createIdLoader } from "#shared/mongo/by-id";
 import { declareCollection } from "#shared/mongo/collection";
 import { revise } from "#shared/revise";
@@ -45,10 +45,6 @@ export const pushSubscriptions = declareCollection<SubscriptionDoc>(SUBSCRIPTION
 
 export async function ensureIndexes(db: Db, retentionDays: number): Promise<void> {
   const expireAfterSeconds = toTtlSeconds(retentionDays);
-  // Drops indexes of earlier releases. `notificationId` alone is not unique, because a notification has one delivery
-  // per device.
-  await dropIndexes(deliveries(db), ["notificationId_1", "userId_1"]);
-  await dropIndexes(notifications(db), ["namedId_1", "userId_1_digestAt_1"]);
   await Promise.all([
     makeIndexes(notifications(db), [
       { key: { key: 1 }, unique: true },

@@ -19,8 +19,8 @@ export interface BuildingDoc {
   name?: string;
   address?: string;
   timeZone?: string;
-  /** The building's version in the latest event. Documents of earlier releases have no version. */
-  version?: number;
+  /** The building's version in the latest event. */
+  version: number;
 }
 export interface ResidentDoc {
   /** The id of the residency. */
@@ -34,10 +34,7 @@ export interface ResidentDoc {
    * emergencies.
    */
   pending?: boolean;
-  /**
-   * When the residency was verified. It is absent if the residency was never verified, and in documents of earlier
-   * releases.
-   */
+  /** When the residency was verified, if that is known. */
   since?: Date;
   version: number;
 }
@@ -78,17 +75,16 @@ export async function ensureDirectoryIndexes(db: Db): Promise<void> {
 }
 
 /**
- * Writes a document unless the same or a newer version is stored. A stored document without a version, from an earlier
- * release, counts as version 1.
+ * Writes a document unless the same or a newer version is stored.
  * @returns the previous document as `before`, or undefined if nothing was written
  */
-export async function putIfNewer<D extends { _id: string; version?: number }>(
+export async function putIfNewer<D extends { _id: string; version: number }>(
   tx: Pick<Tx, "collection">,
   collection: DeclaredCollection<D>,
-  doc: D & { version: number },
+  doc: D,
 ): Promise<{ before: D | null } | undefined> {
   const before = await collection(tx).findOne({ _id: doc._id } as never);
-  if (before && (before.version ?? 1) >= doc.version) return undefined;
+  if (before && before.version >= doc.version) return undefined;
   const { _id, ...fields } = doc;
   await collection(tx).updateOne({ _id } as never, { $set: fields } as never, {
     upsert: true,

@@ -107,8 +107,6 @@ async function anonymizeMentions(
 
 /**
  * Removes a marketplace provider's name from the notifications that ask managers to review the provider's application.
- * The notifications are found by the provider's id, because those of earlier releases don't store the provider's user
- * id.
  */
 export async function forgetProvider(
   tx: Tx<"notifications">,

@@ -25,7 +25,7 @@ export interface PersonDoc {
   /** The highest version of the events that have updated this profile. */
   version: number;
   /** For each field, the version of the event that last set it. */
-  fieldVersions?: Record<string, number>;
+  fieldVersions: Record<string, number>;
   /** The person's disabled addresses, by channel. Nothing is sent to them. */
   dead?: Partial<Record<ProfileChannel, DisabledAddress>>;
   /**
@@ -54,6 +54,7 @@ const createEmptyPerson = (userId: string): PersonDoc => ({
   locale: "en",
   timeZone: "UTC",
   version: 0,
+  fieldVersions: {},
   deleted: false,
 });
 
@@ -71,12 +72,8 @@ export function applyNewerFields(
   if (person?.deleted) return undefined;
   const updatedPerson = { ...(person ?? createEmptyPerson(userId)) };
   const versions = { ...updatedPerson.fieldVersions };
-  // Documents of earlier releases have no `fieldVersions`, so the document's version applies to all their fields.
-  const fallbackVersion = person && !person.fieldVersions ? person.version : 0;
-  const isNewer = (name: string): boolean =>
-    version > (versions[name] ?? fallbackVersion);
   const newerFields = Object.entries(fields).filter(
-    ([name, value]) => value !== undefined && isNewer(name),
+    ([name, value]) => value !== undefined && version > (versions[name] ?? 0),
   );
   if (newerFields.length === 0) return undefined;
   for (const [name, value] of newerFields) {

@@ -32,8 +32,7 @@ async function endPush(
 ): Promise<boolean> {
   const { deletedCount } = await pushSubscriptions(tx).deleteMany({
     userId,
-    createdAt: { $lte: endedAt },
-    registeredAt: { $not: { $gt: endedAt } },
+    registeredAt: { $lte: endedAt },
   });
   return deletedCount > 0;
 }

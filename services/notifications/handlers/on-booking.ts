@@ -128,7 +128,6 @@ export const onBooking = {
       },
     ];
   },
-  /** Has no template of its own, because a node of 1.9.0 can't list notifications whose template it doesn't know. */
   "booking.kept": async (event, tx) => {
     const { bookingId, userId, actorId, startsAt, endsAt, status, reason } =
       event.payload;

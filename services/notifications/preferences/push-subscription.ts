@@ -14,8 +14,8 @@ export interface SubscriptionDoc {
   endpoint: string;
   keys: { p256dh: string; auth: string };
   createdAt: Date;
-  /** When the browser last registered this subscription. Subscriptions of earlier releases lack the field. */
-  registeredAt?: Date;
+  /** When the browser last registered this subscription. */
+  registeredAt: Date;
   /** The session that last registered it. The subscription ends if that session logs out or is removed. */
   sessionId?: string;
 }

@@ -41,8 +41,7 @@ export async function serveFile(
 ): Promise<never> {
   const bytes = thumbnailOption ? (file.smallBytes ?? 0) : file.bytes;
   if (thumbnailOption === "tiny") {
-    // The tiny picture is not stored, but is cropped from the thumbnail for each request. This takes only milliseconds,
-    // and also works for files that earlier releases have stored.
+    // The tiny picture is not stored, but is cropped from the thumbnail for each request. This takes only milliseconds.
     const thumbnail = await readAll(
       openFile(store.db, toThumbnailId(id), { start: 0, end: bytes }),
     );

@@ -285,7 +285,7 @@ export function buildQueueOptions(version: string): Options.AssertQueue {
 
 /**
  * Deletes any leftover queues with these names, and returns false if one of them is still in use. A leftover queue
- * could not be declared again if it has the options of an earlier release, or if it is on a RabbitMQ host that is down.
+ * could not be declared again if it has other options, or if it is on a RabbitMQ host that is down.
  */
 async function tryDeleteQueues(
   connection: ChannelModel,
