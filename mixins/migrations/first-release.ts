@@ -2,6 +2,7 @@
 import type { Db } from "mongodb";
 import { dropIndexes } from "../base/mongo/drop-indexes.ts";
 import { libraryCollection } from "../base/mongo/library-collection.ts";
+import type { Doc } from "../base/mongo/session-collection.ts";
 import { ATTEMPTS } from "../dead-letters/dead-letter.ts";
 import { IDEMPOTENCY } from "../idempotency/answer.ts";
 import { INBOX } from "../idempotency/inbox.ts";
@@ -21,7 +22,7 @@ export async function convertFirstRelease(db: Db): Promise<void> {
   // an interrupted conversion is repeated.
   for (const name of [IDEMPOTENCY, ATTEMPTS, INBOX])
     if (await hasUnfilteredExpiry(db, name))
-      await dropIndexes(libraryCollection(db, name), ["at_1"]);
+      await dropIndexes(libraryCollection<Doc>(db, name), ["at_1"]);
 }
 
 const hasUnfilteredExpiry = async (db: Db, collection: string): Promise<boolean> =>

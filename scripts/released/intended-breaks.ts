@@ -8,6 +8,9 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "A compensated dead letter is replayed only with `force`": [],
   "An action that a handler or a transaction calls may not write": [],
   "The library rejects more silent mistakes": ["peer amqplib: it was removed"],
+  "Three options without effect are gone": [
+    `type BackboneOptions: Type '"defaults"' is not assignable to type 'keyof BackboneOptions'.`,
+  ],
   "An import asks about a row that may be an erased stay": [
     "route POST /api/v1/buildings/{id}/import: takes /query answers",
     "route POST /api/v1/buildings/{id}/contacts: takes /query answers",
