@@ -5,7 +5,6 @@
  */
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
-import type { DateTime } from "luxon";
 import { type BrokerOptions, ServiceBroker, type ServiceSchema } from "moleculer";
 import { backbone } from "#backbone";
 import { asMiddleware } from "#backbone/support";
@@ -27,7 +26,7 @@ export interface Backdater extends AsyncDisposable {
    * overlap, because they share the clock.
    */
   call<K extends ActionName>(
-    options: { at: DateTime; by: Account; file?: Buffer },
+    options: { at: Temporal.ZonedDateTime; by: Account; file?: Buffer },
     action: K,
     params: Omit<ParamsOf<K>, "sha256">,
   ): Promise<ResultOf<K>>;
@@ -71,7 +70,7 @@ export async function startBackdater(env: Env): Promise<Backdater> {
   return {
     async call({ at, by, file }, action, params) {
       const actor = await broker.call("iam.getActor", { userId: by.id });
-      clockOffsetMs = Math.max(0, Date.now() - at.toMillis());
+      clockOffsetMs = Math.max(0, Date.now() - at.epochMilliseconds);
       try {
         return await broker.call(
           action,

@@ -1,5 +1,4 @@
 /** Creates and loads the demo's users and buildings, which all later steps of the demo need. */
-import { DateTime } from "luxon";
 import { OPERATORS, PEOPLE, type RegistrationContext, register } from "./accounts.ts";
 import type { Account } from "./client.ts";
 import { BIRCH, type House, LINDEN } from "./houses.ts";
@@ -15,7 +14,7 @@ export interface DemoContext extends RegistrationContext, People {
    */
   buildingIds: ReadonlyMap<House, string>;
   /** The time at which the demo was first started, in the buildings' time zone. */
-  today: DateTime;
+  today: Temporal.ZonedDateTime;
 }
 
 /**
@@ -70,6 +69,8 @@ export async function loadDemoContext(
   }
   const buildingId = buildingIds.get(LINDEN);
   if (!buildingId) throw new Error(`There is no building named ${LINDEN.profile.name}.`);
-  const today = DateTime.fromISO(begunAt, { zone: LINDEN.profile.timeZone });
+  const today = Temporal.Instant.from(begunAt).toZonedDateTimeISO(
+    LINDEN.profile.timeZone,
+  );
   return { ...registration, ...people, buildingId, buildingIds, today };
 }

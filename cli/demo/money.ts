@@ -1,5 +1,4 @@
 /** Creates up to three months of house fees and bank statements for each of the demo's buildings. */
-import type { DateTime } from "luxon";
 import { PEOPLE } from "./accounts.ts";
 import type { Backdater } from "./backdater.ts";
 import type { Account } from "./client.ts";
@@ -68,27 +67,29 @@ export async function startReminders({
   }
 }
 
+const toPeriod = (time: Temporal.ZonedDateTime): string =>
+  time.toPlainDate().toPlainYearMonth().toString();
+
 /**
  * Charges a building's monthly fees and imports a bank statement for each month. It skips what an interrupted attempt
  * to create the demo has already done.
  */
 async function seedAccounting(
   context: BookkeepingContext,
-  today: DateTime,
+  today: Temporal.ZonedDateTime,
 ): Promise<void> {
   const { backdater, manager, house, buildingId } = context;
   const buildingPath = `/buildings/${buildingId}`;
-  const firstMonth = today.startOf("month").minus({ months: 2 });
-  const planId = await ensurePlan(context, firstMonth.toFormat("yyyy-MM-dd"));
+  const firstMonth = today.with({ day: 1 }).subtract({ months: 2 }).startOfDay();
+  const planId = await ensurePlan(context, firstMonth.toPlainDate().toString());
   const { items: uploadedStatements } = await manager.call(
     "GET",
     `${buildingPath}/statements`,
   );
   let balance = house.openingBalance;
   for (let monthIndex = 0; monthIndex < house.months; monthIndex++) {
-    const month = firstMonth.plus({ months: monthIndex });
-    const isCurrent = month.hasSame(today, "month");
-    const lastDay = (isCurrent ? today : month.endOf("month")).day;
+    const month = firstMonth.add({ months: monthIndex });
+    const lastDay = toPeriod(month) === toPeriod(today) ? today.day : month.daysInMonth;
     const invoices = await chargeFees(context, planId, month);
     const lines = ["day;name;text;amount;balance"];
     for (const { day, name, text, amount } of listEntries(
@@ -97,13 +98,16 @@ async function seedAccounting(
       monthIndex === house.months - 1,
     )) {
       balance += amount;
-      const date = month.set({ day: Math.min(day, lastDay) }).toISODate();
+      const date = month
+        .toPlainDate()
+        .with({ day: Math.min(day, lastDay) })
+        .toString();
       lines.push([date, name, text, formatEuros(amount), formatEuros(balance)].join(";"));
     }
-    const name = `statement-${month.toFormat("yyyy-MM")}.csv`;
+    const name = `statement-${toPeriod(month)}.csv`;
     if (uploadedStatements.some((statement: { name: string }) => statement.name === name))
       continue;
-    const importedAt = month.plus({ months: 1, hours: 8 });
+    const importedAt = month.add({ months: 1, hours: 8 });
     const file = Buffer.from(lines.join("\n"));
     await backdater.call(
       { at: importedAt, by: manager, file },
@@ -159,12 +163,12 @@ async function ensurePlan(
 async function chargeFees(
   { backdater, manager, buildingId }: BookkeepingContext,
   planId: string,
-  month: DateTime,
+  month: Temporal.ZonedDateTime,
 ): Promise<Invoice[]> {
-  const callOptions = { at: month.plus({ hours: 9 }), by: manager };
+  const callOptions = { at: month.add({ hours: 9 }), by: manager };
   const feeRun = await backdater.call(callOptions, "billing.createRun", {
     id: planId,
-    period: month.toFormat("yyyy-MM"),
+    period: toPeriod(month),
   });
   const listInvoices = async (): Promise<Invoice[]> =>
     (

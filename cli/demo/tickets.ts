@@ -1,5 +1,4 @@
 /** Creates the tickets of the demo's history, each backdated to its day. */
-import type { DateTime } from "luxon";
 import { getField } from "#backbone/basics";
 import type { Backdater } from "./backdater.ts";
 import type { Account } from "./client.ts";
@@ -44,9 +43,9 @@ export async function seedTickets(
     const unitId = places.get(house)?.get(place);
     if (!unitId) continue;
     const createdAt = today
-      .minus({ days: daysAgo })
-      .set({ hour: 8 })
-      .plus({ minutes: 17 * index });
+      .subtract({ days: daysAgo })
+      .with({ hour: 8 })
+      .add({ minutes: 17 * index });
     const name = house.owners.find(([unit]) => unit === place)?.[2];
     const caller = name && { name, phone: `030 23125 ${100 + index}` };
     const ticket =
@@ -69,7 +68,7 @@ async function advanceStatus(
   { manager, staff }: People,
   { id, status, assigneeId }: Ticket,
   demoTicket: DemoTicket,
-  reportedAt: DateTime,
+  reportedAt: Temporal.ZonedDateTime,
 ): Promise<void> {
   const statusIndex = STATUSES.indexOf(status as DemoTicket["status"]);
   // The ticket has a status that the demo does not use, because a user has deferred or cancelled it. It is left alone.
@@ -78,7 +77,7 @@ async function advanceStatus(
     statusIndex + 1,
     STATUSES.indexOf(demoTicket.status) + 1,
   )) {
-    const changedAt = reportedAt.plus({
+    const changedAt = reportedAt.add({
       hours: HOURS_UNTIL_STATUS[to as keyof typeof HOURS_UNTIL_STATUS],
     });
     if (to === "in_progress" && !assigneeId)

@@ -2,8 +2,10 @@
  * Calculates with business time, which passes only during a building's opening hours. The calculations use the
  * building's time zone, and take daylight saving time into account.
  */
-import { DateTime } from "luxon";
+
 import Type, { type Static } from "typebox";
+import { DAY_MS } from "#backbone/basics";
+import { toLocalDay, toTimestamp } from "./days.ts";
 import { patterned } from "./fields.ts";
 
 const ClockTime = patterned(
@@ -76,10 +78,10 @@ const MAX_SEARCH_DAYS = 3_660;
 
 /** Yields the periods in which the building is open, starting at the time `from`. */
 function* iterateOpenPeriods(from: Date, calendar: Calendar): Generator<OpenPeriod> {
-  const { year, month, day } = DateTime.fromJSDate(from, { zone: calendar.timeZone });
+  const firstDay = Date.parse(toLocalDay(from, calendar.timeZone));
   for (let index = 0; index < MAX_SEARCH_DAYS; index++) {
     // UTC only serves to represent a calendar date here. `toOpenPeriod` applies the building's time zone.
-    const date = new Date(Date.UTC(year, month - 1, day + index));
+    const date = new Date(firstDay + index * DAY_MS);
     for (const span of getOpeningHours(date, calendar)) {
       const { start, end } = toOpenPeriod(date, calendar.timeZone, span);
       if (end > from.getTime() && end > start)
@@ -99,32 +101,14 @@ function toOpenPeriod(date: Date, timeZone: string, hours: OpeningHours): OpenPe
   const key = `${timeZone} ${hours.from} ${hours.to} ${date.getTime()}`;
   const cachedPeriod = periodCache.get(key);
   if (cachedPeriod) return cachedPeriod;
-  const [year, month, dayOfMonth] = [
-    date.getUTCFullYear(),
-    date.getUTCMonth() + 1,
-    date.getUTCDate(),
-  ];
-  const day = DateTime.fromObject({ year, month, day: dayOfMonth }, { zone: timeZone });
-  const period = { start: toTimestamp(day, hours.from), end: toTimestamp(day, hours.to) };
+  const day = toLocalDay(date, "UTC");
+  const period = {
+    start: toTimestamp(day, timeZone, hours.from),
+    end: toTimestamp(day, timeZone, hours.to),
+  };
   if (periodCache.size >= MAX_CACHED_PERIODS) periodCache.clear();
   periodCache.set(key, period);
   return period;
-}
-
-/**
- * Returns the start of the day that is `days` days after `day`. In some zones (Cairo, Santiago), daylight saving time
- * skips midnight, so `day` may start at 01:00. `plus` would keep that hour, so `startOf` resets it.
- */
-export const startOfDayAfter = (day: DateTime, days: number): DateTime =>
-  day.plus({ days }).startOf("day");
-
-/**
- * Converts a time of day (`HH:MM`, up to 24:00) on `day` to a timestamp in milliseconds. A time that daylight saving
- * time skips is moved forward past the gap.
- */
-export function toTimestamp(day: DateTime, time: string): number {
-  const [hour = 0, minute = 0] = time.split(":").map(Number);
-  return (hour === 24 ? startOfDayAfter(day, 1) : day.set({ hour, minute })).toMillis();
 }
 
 /**
@@ -138,7 +122,7 @@ export function addBusinessTime(from: Date, ms: number, calendar: Calendar): Dat
     if (remainingMs <= end - start) return new Date(start + remainingMs);
     remainingMs -= end - start;
   }
-  return DateTime.fromJSDate(from).plus({ days: MAX_SEARCH_DAYS }).toJSDate();
+  return new Date(from.getTime() + MAX_SEARCH_DAYS * DAY_MS);
 }
 
 /** Returns the business time between `from` and `to` in milliseconds, or 0 if `to` is not later than `from`. */

@@ -1,5 +1,5 @@
 /** A test fixture, created through the API: a building whose flats have owners who have been charged monthly fees. */
-import { DateTime } from "luxon";
+import { toLocalDate } from "#shared/days";
 import type { Body, Person, Rest } from "./product.ts";
 
 const MONTHLY_FEE = 25_000;
@@ -17,7 +17,10 @@ export async function seedFees(
   const post = async (status: number, path: string, body?: object): Promise<Body> =>
     (await rest.ok(status, rest.as(manager).post(path, body))).body;
   const formatMonthsAgo = (count: number): string =>
-    DateTime.now().setZone("Europe/Berlin").minus({ months: count }).toFormat("yyyy-MM");
+    toLocalDate(Date.now(), "Europe/Berlin")
+      .toPlainYearMonth()
+      .subtract({ months: count })
+      .toString();
   const settings = { currency: "EUR", country: "DE", iban: "DE89370400440532013000" };
   await rest.ok(200, rest.as(manager).patch(`${buildingPath}/billing`, settings));
   const rows = Array.from({ length: flats }, (_, index) => ({

@@ -1,6 +1,6 @@
 /** Gives access to the last release, which tests run together with the current code. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { symlinkSync } from "node:fs";
+import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./root.ts";
 
@@ -29,6 +29,27 @@ export function extractLastRelease(folder: string, paths: readonly string[]): vo
     input: execFileSync("git", ["archive", LAST_RELEASE.commit, ...paths], GIT_OPTIONS),
   });
   symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
+}
+
+const readDependencies = (folder: string): Record<string, string> =>
+  JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).dependencies;
+
+/**
+ * Extracts the last release's product into a subfolder of `folder`, and returns that subfolder. The packages that only
+ * the release needs are installed in `folder`, where Node looks for those that this checkout lacks.
+ */
+export function installLastRelease(folder: string, paths: readonly string[]): string {
+  const root = join(folder, "release");
+  mkdirSync(root);
+  extractLastRelease(root, paths);
+  const current = readDependencies(ROOT);
+  const missing = Object.entries(readDependencies(root))
+    .filter(([name]) => !(name in current))
+    .map(([name, version]) => `${name}@${version}`);
+  const flags = ["--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline"];
+  if (missing.length > 0)
+    execFileSync("npm", ["install", "--prefix", folder, ...flags, ...missing]);
+  return root;
 }
 
 /** The minimum length of an abbreviated Git commit hash. */

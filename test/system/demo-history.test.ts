@@ -3,10 +3,10 @@ import { mkdtempDisposableSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, jest } from "@jest/globals";
-import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
 import { ADMIN, createProductWorld, startProduct } from "#harness/product";
 import { waitFor } from "#harness/waits";
+import { toLocalTime } from "#shared/days";
 import { startBackdater } from "../../cli/demo/backdater.ts";
 import { Client } from "../../cli/demo/client.ts";
 import { isUnfinished, PROGRESS_FILE, seedDemo } from "../../cli/demo/demo.ts";
@@ -138,9 +138,9 @@ it("a background job that is started while seeding backdated data runs with the 
   const list = async (path) => (await rest.as(person).get(path)).body.items;
   const [, birch] = await list("/buildings");
   const [{ id }] = await list(`/buildings/${birch.id}/charge-plans`);
-  const now = DateTime.now().setZone(birch.timeZone);
-  const when = { at: now.minus({ days: 40 }), by: person };
-  const period = now.toFormat("yyyy-MM");
+  const now = toLocalTime(Date.now(), birch.timeZone);
+  const when = { at: now.subtract({ days: 40 }), by: person };
+  const period = now.toPlainDate().toPlainYearMonth().toString();
   const run = await past.call({ ...when, at: now }, "billing.createRun", { id, period });
   await past.call(when, "billing.issueRun", { id: run.id });
   const issuedAt = await waitFor(
@@ -148,7 +148,7 @@ it("a background job that is started while seeding backdated data runs with the 
       (await list(`/invoices?buildingId=${birch.id}&runId=${run.id}`))[0].issuedAt,
     { message: "the run to be issued" },
   );
-  expect(Date.parse(issuedAt)).toBeGreaterThanOrEqual(now.toMillis());
+  expect(Date.parse(issuedAt)).toBeGreaterThanOrEqual(now.epochMilliseconds);
 });
 
 it("a database that has buildings but no progress file is not seeded", async () => {

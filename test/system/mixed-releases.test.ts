@@ -10,7 +10,7 @@ import { expect, it } from "@jest/globals";
 import { matches } from "#backbone/support";
 import { createWorld } from "#harness/cluster";
 import { startNode } from "#harness/node-process";
-import { extractLastRelease, hasLastRelease } from "#harness/releases";
+import { hasLastRelease, installLastRelease } from "#harness/releases";
 import { waitFor } from "#harness/waits";
 import { contracts } from "../../services/contracts.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
@@ -26,9 +26,9 @@ const PRODUCT_PATHS =
 const defer = deferPerTest();
 
 async function startOldNode(world) {
-  const root = mkdtempSync(join(tmpdir(), "residents-last-release-"));
-  defer(() => rmSync(root, { recursive: true }));
-  extractLastRelease(root, PRODUCT_PATHS);
+  const folder = mkdtempSync(join(tmpdir(), "residents-last-release-"));
+  defer(() => rmSync(folder, { recursive: true }));
+  const root = installLastRelease(folder, PRODUCT_PATHS);
   return startReadyNode(world, "old", { root });
 }
 

@@ -4,7 +4,7 @@
  */
 import { execFileSync } from "node:child_process";
 import { expect, it } from "@jest/globals";
-import { DateTime } from "luxon";
+import { addDays } from "#shared/days";
 import { aptInstall } from "../../cli/system/apt.ts";
 import { which } from "../../cli/system/processes.ts";
 import { type BankLine, setUpBookkeeper } from "../support/fixtures/bookkeeper.ts";
@@ -15,9 +15,10 @@ const desk = await setUpBookkeeper("2089-12-28");
 const { house, ann, building, on, get, send, post, upload, mailsTo } = desk;
 
 const MONTHS = Array.from({ length: 14 }, (_, index) =>
-  DateTime.fromISO("2090-01-01").plus({ months: index }).toFormat("yyyy-MM"),
+  Temporal.PlainYearMonth.from("2090-01").add({ months: index }).toString(),
 );
-const getLastDay = (month) => DateTime.fromISO(month).endOf("month").toISODate();
+const getLastDay = (month) =>
+  Temporal.PlainYearMonth.from(month).toPlainDate({ day: 31 }).toString();
 const BUDGET = 120_000;
 const REMINDER_FEE = 500;
 
@@ -234,7 +235,7 @@ it("the accounting tool hledger computes the expected month-end balances from th
   // Computes balances with hledger, which also rejects any entry that does not balance.
   const balances = (account, day) => {
     const args = ["-f", "-", "balance", account, "--flat", "-N", "-O", "csv"];
-    const end = DateTime.fromISO(day).plus({ days: 1 }).toISODate();
+    const end = addDays(day, 1);
     const found = desk.rowsOf(
       execFileSync("hledger", [...args, "-e", end], {
         input: journal,

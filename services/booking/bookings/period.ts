@@ -2,9 +2,15 @@
  * Parses the requested start and end of a booking, and checks them against the resource's rules. Each rule has its own
  * error.
  */
-import { DateTime } from "luxon";
+
 import { DAY_MS, MINUTE_MS } from "#backbone/basics";
-import { startOfDayAfter } from "#shared/business-time";
+import {
+  hasOffset,
+  parseLocalTime,
+  toLocalDate,
+  toLocalDay,
+  toTimestamp,
+} from "#shared/days";
 import {
   ClosedThatDayError,
   EndBeforeStartError,
@@ -24,7 +30,6 @@ import {
   computeDays,
   type Day,
   type Slot,
-  startOfLocalDay,
 } from "../resources/calendar.ts";
 import { type BookableResourceDoc, getUnitMinutes } from "../resources/resource.ts";
 
@@ -38,27 +43,27 @@ export interface BookedSpan extends Span {
   slots: number;
 }
 
-const HAS_OFFSET = /(Z|[+-]\d{2}:\d{2})$/i;
 /**
  * Returns whether `text` is a local time that doesn't exist because clocks are put forward, such as 02:30 in that
- * night. Luxon parses it as a later time, so the parsed time differs from the text.
+ * night. It is parsed as a later time, so the parsed time differs from the text.
  */
-const isInDstGap = (text: string, time: DateTime): boolean =>
-  time.isValid &&
-  !HAS_OFFSET.test(text) &&
-  !time.toISO({ includeOffset: false })?.startsWith(text);
+const isInDstGap = (text: string, time: Temporal.ZonedDateTime): boolean =>
+  !hasOffset(text) && !time.toPlainDateTime().equals(text);
+
+const isAmbiguous = (text: string, time: Temporal.ZonedDateTime): boolean =>
+  !hasOffset(text) &&
+  !time.toPlainDateTime().toZonedDateTime(time, { disambiguation: "later" }).equals(time);
 
 /**
  * Parses an ISO 8601 time. A time without an offset is taken to be in `timeZone`.
  * @throws TimeInvalidError, TimeInGapError, TimeAmbiguousError
  */
 export function parseTime(text: string, timeZone: string, field: TimeField): Date {
-  const time = DateTime.fromISO(text, { zone: timeZone });
-  if (!time.isValid) throw new TimeInvalidError(field, text);
+  const time = parseLocalTime(text, timeZone);
+  if (!time) throw new TimeInvalidError(field, text);
   if (isInDstGap(text, time)) throw new TimeInGapError(field, text, timeZone);
-  if (!HAS_OFFSET.test(text) && time.getPossibleOffsets().length > 1)
-    throw new TimeAmbiguousError(field, text, timeZone);
-  return time.toJSDate();
+  if (isAmbiguous(text, time)) throw new TimeAmbiguousError(field, text, timeZone);
+  return new Date(time.epochMilliseconds);
 }
 
 /**
@@ -66,8 +71,10 @@ export function parseTime(text: string, timeZone: string, field: TimeField): Dat
  * 02:00 is also valid in the night when clocks jump from 02:00 to 03:00.
  */
 function parseEndTime(text: string, timeZone: string): Date {
-  const time = DateTime.fromISO(text, { zone: timeZone });
-  return isInDstGap(text, time) ? time.toJSDate() : parseTime(text, timeZone, "to");
+  const time = parseLocalTime(text, timeZone);
+  return time && isInDstGap(text, time)
+    ? new Date(time.epochMilliseconds)
+    : parseTime(text, timeZone, "to");
 }
 
 export const parseSpan = (
@@ -128,16 +135,16 @@ function checkStartTime(
   if (from <= now) throw new TimeInPastError();
   if (from.getTime() < now.getTime() + noticeMinutes * MINUTE_MS)
     throw new TooSoonError(noticeMinutes);
-  if (
-    startOfLocalDay(from, timeZone) > computeLastBookableDay(now, { timeZone, daysAhead })
-  )
+  if (from.getTime() >= computeStartLimit(now, { timeZone, daysAhead }))
     throw new TooFarAheadError(daysAhead);
 }
 
-export const computeLastBookableDay = (
+/** Returns the end of the last day on which a booking may start, in milliseconds since the epoch. */
+export const computeStartLimit = (
   now: Date,
   { timeZone, daysAhead }: Pick<BookableResourceDoc, "timeZone" | "daysAhead">,
-): DateTime => startOfDayAfter(startOfLocalDay(now, timeZone), daysAhead);
+): number =>
+  toTimestamp(toLocalDate(now, timeZone).add({ days: daysAhead + 1 }), timeZone);
 
 /**
  * Rejects a length that is clearly out of range. This cheap check runs first, so that a huge range doesn't make the
@@ -183,7 +190,7 @@ function buildClosedError(
   time: number,
   field: TimeField,
 ) {
-  const date = startOfLocalDay(field === "to" ? time - 1 : time, timeZone).toISODate();
+  const date = toLocalDay(field === "to" ? time - 1 : time, timeZone);
   const exception = days.find((day) => day.date === date)?.exception;
   if (exception && exception.hours.length === 0)
     return new ClosedThatDayError(field, exception.date, exception.note);

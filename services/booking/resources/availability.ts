@@ -1,18 +1,12 @@
 /** Calculates which slots of a resource can be booked, and why the other slots can't. */
-import { DateTime } from "luxon";
+
 import { MINUTE_MS } from "#backbone/basics";
-import { startOfDayAfter } from "#shared/business-time";
+import { isValidDay, toLocalDate, toLocalTime, toTimestamp } from "#shared/days";
 import { type ClaimDoc, INTERVAL_MS, toIntervalRange } from "../bookings/claims.ts";
-import { computeLastBookableDay, parseTime, type TimeField } from "../bookings/period.ts";
+import { computeStartLimit, parseTime, type TimeField } from "../bookings/period.ts";
 import { EndBeforeStartError, RangeTooLongError, TimeInvalidError } from "../errors.ts";
 import type { SlotReason } from "../schemas.ts";
-import {
-  areConsecutive,
-  computeDays,
-  type Day,
-  type Slot,
-  startOfLocalDay,
-} from "./calendar.ts";
+import { areConsecutive, computeDays, type Day, type Slot } from "./calendar.ts";
 import { type BookableResourceDoc, getUnitMinutes } from "./resource.ts";
 
 export type Reservation = Pick<ClaimDoc, "startsAt" | "endsAt" | "from" | "to">;
@@ -46,6 +40,10 @@ export interface Range {
 
 const DATE_PATTERN = /^\d{4}-\d{2}-\d{2}$/;
 
+/** Returns the start of the day that is `days` days after the day of `time`. */
+const startOfDay = (time: Date | number, timeZone: string, days = 0): number =>
+  toTimestamp(toLocalDate(time, timeZone).add({ days }), timeZone);
+
 /**
  * Parses the requested range. By default, it starts today and lasts seven days. If `to` is a date without a time, that
  * whole day is included.
@@ -58,25 +56,19 @@ export function parseRange(
 ): Range {
   const parseBoundary = (text: string, field: TimeField): number => {
     if (!DATE_PATTERN.test(text)) return parseTime(text, timeZone, field).getTime();
-    const day = DateTime.fromISO(text, { zone: timeZone }).startOf("day");
-    if (!day.isValid) throw new TimeInvalidError(field, text);
-    return (field === "from" ? day : startOfDayAfter(day, 1)).toMillis();
+    if (!isValidDay(text)) throw new TimeInvalidError(field, text);
+    return toTimestamp(text, timeZone, field === "from" ? "00:00" : "24:00");
   };
   const from =
     params.from === undefined
-      ? startOfLocalDay(now, timeZone).toMillis()
+      ? startOfDay(now, timeZone)
       : parseBoundary(params.from, "from");
   const to =
     params.to === undefined
-      ? startOfDayAfter(startOfLocalDay(from, timeZone), 7).toMillis()
+      ? startOfDay(from, timeZone, 7)
       : parseBoundary(params.to, "to");
   if (to <= from) throw new EndBeforeStartError();
-  if (
-    to >
-    DateTime.fromMillis(from, { zone: timeZone })
-      .plus({ days: MAX_RANGE_DAYS })
-      .toMillis()
-  )
+  if (to > toLocalTime(from, timeZone).add({ days: MAX_RANGE_DAYS }).epochMilliseconds)
     throw new RangeTooLongError(MAX_RANGE_DAYS);
   return { from, to };
 }
@@ -92,8 +84,8 @@ export function widenRange(resource: BookableResourceDoc, { from, to }: Range): 
     (resource.minSlots * getUnitMinutes(resource) + bufferMinutes) * MINUTE_MS;
   const { timeZone } = resource;
   return {
-    from: startOfLocalDay(from - marginMs, timeZone).toMillis(),
-    to: startOfDayAfter(startOfLocalDay(to + marginMs, timeZone), 1).toMillis(),
+    from: startOfDay(from - marginMs, timeZone),
+    to: startOfDay(to + marginMs, timeZone, 1),
   };
 }
 
@@ -120,10 +112,7 @@ export function computeAvailability(
   const inRange = ({ slot }: { slot: Slot }) =>
     slot.end > params.from && slot.start < params.to;
   const slotsByDate = Map.groupBy(slots.filter(inRange), ({ slot }) => slot.date);
-  const [rangeStart, end] = [
-    startOfLocalDay(params.from, resource.timeZone).toMillis(),
-    params.to,
-  ];
+  const [rangeStart, end] = [startOfDay(params.from, resource.timeZone), params.to];
   const requestedDays = days.filter(({ start }) => start >= rangeStart && start < end);
   return requestedDays.map((day) => ({
     date: day.date,
@@ -174,7 +163,7 @@ function createSlotEvaluator(
     0,
   );
   const earliestStart = now.getTime() + noticeMinutes * MINUTE_MS;
-  const startLimit = startOfDayAfter(computeLastBookableDay(now, resource), 1).toMillis();
+  const startLimit = computeStartLimit(now, resource);
   const isQuotaUsedByDate = new Map(
     days.map(({ date, start }) => [date, isQuotaUsed(start)]),
   );

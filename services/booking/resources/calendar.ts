@@ -3,9 +3,9 @@
  * slots are counted in elapsed time from the opening, so a day on which the clocks change can have fewer or more slots.
  * All times are milliseconds since the epoch.
  */
-import { DateTime } from "luxon";
+
 import { MINUTE_MS } from "#backbone/basics";
-import { startOfDayAfter, toTimestamp } from "#shared/business-time";
+import { addDays, toLocalDate, toTimestamp } from "#shared/days";
 import type { BookableResourceDoc } from "./bookable.ts";
 
 export type Calendar = Pick<
@@ -33,34 +33,32 @@ export interface Day {
   exception: BookableResourceDoc["exceptions"][number] | undefined;
 }
 
-export const startOfLocalDay = (moment: Date | number, timeZone: string): DateTime =>
-  DateTime.fromMillis(Number(moment), { zone: timeZone }).startOf("day");
-
 /** Calculates the opening hours that begin on a day, and their slots. Overnight hours end on the next day. */
-export function computeDay(calendar: Calendar, day: DateTime): Day {
-  const date = day.toISODate() ?? "";
-  const nextDay = startOfDayAfter(day, 1);
+export function computeDay(calendar: Calendar, day: Temporal.PlainDate): Day {
+  const { timeZone } = calendar;
+  const date = day.toString();
+  const nextDay = day.add({ days: 1 });
   const overnightLimit = computeOvernightLimit(calendar, nextDay);
   const windows = getOpeningHours(calendar, day)
     .map(({ from, to }) => ({
-      start: toTimestamp(day, from),
+      start: toTimestamp(day, timeZone, from),
       end: isOvernight({ from, to })
-        ? Math.min(toTimestamp(nextDay, to), overnightLimit)
-        : toTimestamp(day, to),
+        ? Math.min(toTimestamp(nextDay, timeZone, to), overnightLimit)
+        : toTimestamp(day, timeZone, to),
     }))
     // Removes opening hours that are empty because daylight saving time skips them on this day.
     .filter(({ start, end }) => start < end)
     .sort((a, b) => a.start - b.start);
   const midnight =
-    calendar.unit === "hour" ? nextDay.toMillis() : Number.POSITIVE_INFINITY;
-  const nextDate = nextDay.toISODate() ?? "";
+    calendar.unit === "hour" ? toTimestamp(nextDay, timeZone) : Number.POSITIVE_INFINITY;
+  const nextDate = nextDay.toString();
   const slots = computeSlots(calendar, day, windows).map((slot) => ({
     ...slot,
     date: slot.start < midnight ? date : nextDate,
   }));
   return {
     date,
-    start: day.toMillis(),
+    start: toTimestamp(day, timeZone),
     windows,
     slots,
     exception: findException(calendar, day),
@@ -71,38 +69,41 @@ export function computeDay(calendar: Calendar, day: DateTime): Day {
 export const isOvernight = ({ from, to }: { from: string; to: string }): boolean =>
   to < from;
 
-const findException = ({ exceptions }: Calendar, day: DateTime) => {
-  const isoDate = day.toISODate();
+const findException = ({ exceptions }: Calendar, day: Temporal.PlainDate) => {
+  const isoDate = day.toString();
   return exceptions.find(({ date }) => date === isoDate);
 };
 
 const getOpeningHours = (
   calendar: Calendar,
-  day: DateTime,
+  day: Temporal.PlainDate,
 ): readonly { from: string; to: string }[] =>
   findException(calendar, day)?.hours ??
-  calendar.openingHours.filter(({ days }) => days.includes(day.weekday));
+  calendar.openingHours.filter(({ days }) => days.includes(day.dayOfWeek));
 
 /**
  * Returns the latest time at which opening hours that run past midnight may end, so that they don't overlap the next
  * day's hours. If the next day has special hours or is closed (an exception), the limit is midnight.
  */
-function computeOvernightLimit(calendar: Calendar, nextDay: DateTime): number {
-  if (findException(calendar, nextDay)) return nextDay.toMillis();
+function computeOvernightLimit(calendar: Calendar, nextDay: Temporal.PlainDate): number {
+  const { timeZone } = calendar;
+  if (findException(calendar, nextDay)) return toTimestamp(nextDay, timeZone);
   return Math.min(
-    ...getOpeningHours(calendar, nextDay).map(({ from }) => toTimestamp(nextDay, from)),
+    ...getOpeningHours(calendar, nextDay).map(({ from }) =>
+      toTimestamp(nextDay, timeZone, from),
+    ),
   );
 }
 
 function computeSlots(
-  { unit, slotMinutes, halfDayAt }: Calendar,
-  day: DateTime,
+  { unit, slotMinutes, halfDayAt, timeZone }: Calendar,
+  day: Temporal.PlainDate,
   windows: readonly TimeWindow[],
 ): TimeWindow[] {
   if (unit === "hour")
     return windows.flatMap((window) => splitIntoSlots(window, slotMinutes * MINUTE_MS));
   if (unit === "day") return mergeWindows(windows);
-  const splitTime = toTimestamp(day, halfDayAt);
+  const splitTime = toTimestamp(day, timeZone, halfDayAt);
   const firstHalf = windows.map(({ start, end }) => ({
     start,
     end: Math.min(end, splitTime),
@@ -138,8 +139,9 @@ function mergeWindows(windows: readonly TimeWindow[]): TimeWindow[] {
  */
 export function computeDays(calendar: Calendar, from: number, to: number): Day[] {
   const days: Day[] = [];
-  const previousDay = startOfDayAfter(startOfLocalDay(from, calendar.timeZone), -1);
-  for (let day = previousDay; day.toMillis() < to; day = startOfDayAfter(day, 1))
+  const { timeZone } = calendar;
+  const previousDay = toLocalDate(from, timeZone).subtract({ days: 1 });
+  for (let day = previousDay; toTimestamp(day, timeZone) < to; day = day.add({ days: 1 }))
     days.push(computeDay(calendar, day));
   return days;
 }
@@ -150,8 +152,5 @@ export function computeDays(calendar: Calendar, from: number, to: number): Day[]
  */
 export function areConsecutive(unit: Calendar["unit"], slot: Slot, next: Slot): boolean {
   if (unit === "hour") return slot.end === next.start;
-  return (
-    DateTime.fromISO(slot.date).plus({ days: 1 }).toISODate() === next.date ||
-    slot.date === next.date
-  );
+  return slot.date === next.date || addDays(slot.date, 1) === next.date;
 }

@@ -3,9 +3,9 @@
  * that is what people have agreed on. For example, a booking at 18:00 in the old zone moves to 18:00 in the new zone.
  */
 
-import { DateTime } from "luxon";
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { AppError } from "#backbone/basics";
+import { toLocalTime } from "#shared/days";
 import { save } from "#shared/mongo/save";
 import { REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
@@ -35,9 +35,11 @@ export const buildUnfinishedFilter = (now: Date) => ({
  * the clocks change.
  */
 export function shiftToZone({ from, to }: Span, oldZone: string, newZone: string): Span {
-  const start = DateTime.fromJSDate(from, { zone: oldZone })
-    .setZone(newZone, { keepLocalTime: true })
-    .toJSDate();
+  const { year, month, day, hour, minute } = toLocalTime(from, oldZone);
+  // `with` keeps the offset if it can, so the second 02:30 of a night in Berlin stays the second one in Paris.
+  const start = new Date(
+    toLocalTime(from, newZone).with({ year, month, day, hour, minute }).epochMilliseconds,
+  );
   return { from: start, to: new Date(start.getTime() + to.getTime() - from.getTime()) };
 }
 

@@ -1,14 +1,12 @@
 /**
- * Calculates which part of its opening hours a resource was booked. Local times are treated as if they were UTC,
- * because calculating weeks of opening hours in a real time zone is many times slower.
+ * Calculates which part of its opening hours a resource was booked. Local times are treated as if they were UTC.
  */
-import { IANAZone } from "luxon";
-import { MINUTE_MS } from "#backbone/basics";
+import { toLocalTime } from "#shared/days";
 import type { BookableResourceDoc } from "./bookable.ts";
 import { computeDays, type TimeWindow } from "./calendar.ts";
 
 const toWallClock = (at: Date, timeZone: string): number =>
-  at.getTime() + IANAZone.create(timeZone).offset(at.getTime()) * MINUTE_MS;
+  at.getTime() + toLocalTime(at, timeZone).offsetNanoseconds / 1e6;
 
 const intersect = (a: TimeWindow, b: TimeWindow): TimeWindow => ({
   start: Math.max(a.start, b.start),

@@ -1,8 +1,8 @@
 /** Calculates the dates of a series, at the same local time in the building's time zone. */
-import { DateTime } from "luxon";
+
 import type { Static } from "typebox";
 import { AppError } from "#backbone/basics";
-import { toTimestamp } from "#shared/business-time";
+import { toLocalTime, toTimestamp } from "#shared/days";
 import { type BookedSpan, checkSpan, parseTime, type Span } from "../bookings/period.ts";
 import { TimeInGapError } from "../errors.ts";
 import type { BookableResourceDoc } from "../resources/resource.ts";
@@ -32,16 +32,14 @@ export function listSeriesDates(
   { from, to, every, interval = 1, count }: Recurrence,
   timeZone: string,
 ): SeriesDate[] {
-  const [start, end] = [
-    parseTime(from, timeZone, "from"),
-    parseTime(to, timeZone, "to"),
-  ].map((time) => DateTime.fromJSDate(time, { zone: timeZone })) as [DateTime, DateTime];
+  const start = parseTime(from, timeZone, "from");
+  const end = parseTime(to, timeZone, "to");
   const days = interval * (every === "week" ? 7 : 1);
-  const formatOccurrence = (time: DateTime, index: number): string =>
-    `${time
-      .startOf("day")
-      .plus({ days: index * days })
-      .toISODate()}T${time.toFormat("HH:mm")}`;
+  const formatOccurrence = (time: Date, index: number): string =>
+    toLocalTime(time, timeZone)
+      .toPlainDateTime()
+      .add({ days: index * days })
+      .toString({ smallestUnit: "minute" });
   return Array.from({ length: count }, (_, index) => ({
     from: formatOccurrence(start, index),
     to: formatOccurrence(end, index),
@@ -60,15 +58,14 @@ export const toConflict = (date: SeriesDate, error: unknown): Conflict => {
  * @throws TimeInGapError if the clocks skip the start
  */
 function parseSeriesDate({ from, to }: SeriesDate, timeZone: string): Span {
-  const parseLocalTime = (text: string): DateTime => {
-    const [day = "", time = ""] = text.split("T");
-    const start = DateTime.fromISO(day, { zone: timeZone }).startOf("day");
-    return DateTime.fromMillis(toTimestamp(start, time), { zone: timeZone });
+  const toDate = (text: string): Date => {
+    const [day = "", time] = text.split("T");
+    return new Date(toTimestamp(day, timeZone, time));
   };
-  const start = parseLocalTime(from);
-  if (!from.endsWith(start.toFormat("HH:mm")))
+  const start = toDate(from);
+  if (!toLocalTime(start, timeZone).toPlainDateTime().equals(from))
     throw new TimeInGapError("from", from, timeZone);
-  return { from: start.toJSDate(), to: parseLocalTime(to).toJSDate() };
+  return { from: start, to: toDate(to) };
 }
 
 /**

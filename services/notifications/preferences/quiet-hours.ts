@@ -2,7 +2,7 @@
  * Calculates the end of quiet hours and the time of the next digest in a person's time zone, also on days when the
  * clocks change.
  */
-import { DateTime } from "luxon";
+import { toLocalDate, toLocalTime, toTimestamp } from "#shared/days";
 import { QuietHoursError } from "../errors.ts";
 
 /**
@@ -26,7 +26,7 @@ const parseMinuteOfDay = (time: string): number => {
   return hour * 60 + minute;
 };
 
-const getMinuteOfDay = (localTime: DateTime): number =>
+const getMinuteOfDay = (localTime: Temporal.ZonedDateTime): number =>
   localTime.hour * 60 + localTime.minute;
 
 function isQuiet(minute: number, { from, to }: QuietHours): boolean {
@@ -41,9 +41,9 @@ export function afterQuietHours(
   zone: string,
 ): Date {
   if (!quietHours) return now;
-  let localTime = DateTime.fromJSDate(now, { zone });
+  let localTime = toLocalTime(now, zone);
   if (!isQuiet(getMinuteOfDay(localTime), quietHours)) return now;
-  localTime = localTime.startOf("minute");
+  localTime = localTime.round({ smallestUnit: "minute", roundingMode: "floor" });
   // Advances in small steps, so that an hour that daylight saving time skips or repeats is handled correctly.
   for (let elapsedMinutes = 0; elapsedMinutes <= 2 * MINUTES_PER_DAY;) {
     const minutesLeft =
@@ -53,9 +53,10 @@ export function afterQuietHours(
       minutesLeft || STEP_MINUTES,
       STEP_MINUTES - (localTime.minute % STEP_MINUTES),
     );
-    localTime = localTime.plus({ minutes: step });
+    localTime = localTime.add({ minutes: step });
     elapsedMinutes += step;
-    if (!isQuiet(getMinuteOfDay(localTime), quietHours)) return localTime.toJSDate();
+    if (!isQuiet(getMinuteOfDay(localTime), quietHours))
+      return new Date(localTime.epochMilliseconds);
   }
   return now;
 }
@@ -79,11 +80,10 @@ export function assertNotQuietHours(
  * 02:30 becomes 03:30.
  */
 export function nextLocalTime(now: Date, time: string, zone: string): Date {
-  const [hour = 0, minute = 0] = time.split(":").map(Number);
-  const today = DateTime.fromJSDate(now, { zone }).startOf("day");
+  const today = toLocalDate(now, zone);
   for (const days of [0, 1, 2]) {
-    const candidate = today.plus({ days }).set({ hour, minute });
-    if (candidate.toMillis() > now.getTime()) return candidate.toJSDate();
+    const candidate = new Date(toTimestamp(today.add({ days }), zone, time));
+    if (candidate > now) return candidate;
   }
   return now;
 }

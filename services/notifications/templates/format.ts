@@ -1,6 +1,7 @@
 /** Formats paragraphs, times and amounts for a language. */
-import { DateTime } from "luxon";
+import { parseLocalTime } from "#shared/days";
 import { formatCurrency, type Money } from "#shared/money";
+import { getDateFormat } from "#shared/text/date-format";
 
 /** Joins paragraphs, omitting empty ones. */
 export const joinParagraphs = (...parts: (string | false | null | undefined)[]): string =>
@@ -10,22 +11,51 @@ export const toSentence = (title: string): string =>
   /[.!?…]$/.test(title) ? title : `${title}.`;
 
 /**
+ * Fills in a catalogue's pattern for days. `d` is the day of the month, `LLL` the month's short name, `MMMM` its full
+ * name as it is written in a date, and `yyyy` the year.
+ */
+function formatDay(
+  time: Temporal.ZonedDateTime,
+  locale: string,
+  pattern: string,
+): string {
+  const monthName = (style: "shortMonth" | "longDay"): string =>
+    getDateFormat(locale, style)
+      .formatToParts(Date.UTC(2001, time.month - 1))
+      .find(({ type }) => type === "month")?.value ?? "";
+  return pattern.replace(/\b(d|LLL|MMMM|yyyy)\b/g, (token) => {
+    if (token === "d") return String(time.day);
+    if (token === "yyyy") return String(time.year);
+    return monthName(token === "LLL" ? "shortMonth" : "longDay");
+  });
+}
+
+const formatClock = (time: Temporal.ZonedDateTime): string =>
+  time.toPlainTime().toString({ smallestUnit: "minute" });
+
+const formatTime = (
+  time: Temporal.ZonedDateTime,
+  locale: string,
+  pattern: string,
+): string => `${formatDay(time, locale, pattern)}, ${formatClock(time)}`;
+
+/**
  * Returns a function that formats an ISO time as date and time in a given time zone. An invalid time is returned
  * unchanged.
  */
 export const createTimeFormatter =
   (locale: string, dayFormat: string) =>
   (time: string, timeZone: string): string => {
-    const localTime = DateTime.fromISO(time, { zone: timeZone }).setLocale(locale);
-    return localTime.isValid ? localTime.toFormat(`${dayFormat}, HH:mm`) : time;
+    const localTime = parseLocalTime(time, timeZone);
+    return localTime ? formatTime(localTime, locale, dayFormat) : time;
   };
 
 /** Returns a function that formats an ISO time as a date in a given time zone. An invalid time is returned unchanged. */
 export const createDateFormatter =
   (locale: string, dayFormat: string) =>
   (time: string, timeZone: string): string => {
-    const localTime = DateTime.fromISO(time, { zone: timeZone }).setLocale(locale);
-    return localTime.isValid ? localTime.toFormat(dayFormat) : time;
+    const localTime = parseLocalTime(time, timeZone);
+    return localTime ? formatDay(localTime, locale, dayFormat) : time;
   };
 
 /** A period of time. `startsAt` and `endsAt` are in ISO 8601, and are shown in `timeZone`, the building's time zone. */
@@ -48,13 +78,12 @@ export const createPeriodFormatter = (
   yourTimeLabel: string,
 ) => {
   const formatInZone = ({ startsAt, endsAt }: TimeSpan, zone: string): string => {
-    const [from, to] = [startsAt, endsAt].map((time) =>
-      DateTime.fromISO(time, { zone }).setLocale(locale),
-    );
-    if (!from?.isValid || !to?.isValid) return `${startsAt} – ${endsAt}`;
-    if (to.equals(from)) return from.toFormat(`${dayFormat}, HH:mm`);
-    const endFormat = to.hasSame(from, "day") ? "HH:mm" : `${dayFormat}, HH:mm`;
-    return `${from.toFormat(`${dayFormat}, HH:mm`)} – ${to.toFormat(endFormat)}`;
+    const [from, to] = [startsAt, endsAt].map((time) => parseLocalTime(time, zone));
+    if (!from || !to) return `${startsAt} – ${endsAt}`;
+    const start = formatTime(from, locale, dayFormat);
+    if (to.equals(from)) return start;
+    const isOneDay = to.toPlainDate().equals(from);
+    return `${start} – ${isOneDay ? formatClock(to) : formatTime(to, locale, dayFormat)}`;
   };
   return (span: TimeSpan): string => {
     const buildingPeriod = formatInZone(span, span.timeZone);

@@ -2,12 +2,13 @@
  * Draws the PDF with the codes that let residents join their units. Each unit gets its own page, to put into its letter
  * box. The page of a personal code is addressed to its person.
  */
-import { DateTime } from "luxon";
+
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
 import { drawQr } from "#shared/documents/qr";
 import { normalizeTypedCode } from "#shared/formats/typed-code";
 import type { Language } from "#shared/languages";
 import { messages } from "#shared/messages";
+import { getDateFormat } from "#shared/text/date-format";
 
 export interface SheetPage {
   unitName: string;
@@ -54,8 +55,8 @@ function drawPage(
   { unitName, name, code, expiresAt }: SheetPage,
 ): void {
   const texts = messages(sheet.language).codeSheet;
-  const expiry = DateTime.fromJSDate(expiresAt, { zone: sheet.timeZone }).setLocale(
-    sheet.language,
+  const expiry = getDateFormat(sheet.language, "longDay", sheet.timeZone).format(
+    expiresAt,
   );
   pdf.addPage();
   pdf
@@ -89,7 +90,7 @@ function drawPage(
   pdf
     .font("regular")
     .fontSize(11)
-    .text(texts.until({ day: expiry.toLocaleString(DateTime.DATE_FULL) }))
+    .text(texts.until({ day: expiry }))
     .moveDown(0.5);
   pdf.text(name ? texts.keepPersonal : texts.keep);
 }

@@ -1,6 +1,5 @@
 /** Date helpers for a "stay": the first and last day of a person in a unit, as whole days in the building's time zone. */
-import { DateTime } from "luxon";
-import { startOfDayAfter } from "#shared/business-time";
+import { toLocalDay, toTimestamp } from "#shared/days";
 import { StayEmptyError, StayOverError } from "../errors.ts";
 
 /** The first and last day of a person in a unit, as ISO dates. Both days are included. */
@@ -11,18 +10,14 @@ export interface Stay {
   to: string | null;
 }
 
-const parseDay = (day: string, timeZone: string): DateTime =>
-  DateTime.fromISO(day, { zone: timeZone }).startOf("day");
-
-export const toLocalDay = (now: Date, timeZone: string): string =>
-  DateTime.fromJSDate(now, { zone: timeZone }).toISODate() ?? "";
+export { toLocalDay };
 
 /** Returns the moment at which the day begins in the time zone. */
 export const startOfDay = (day: string, timeZone: string): Date =>
-  parseDay(day, timeZone).toJSDate();
+  new Date(toTimestamp(day, timeZone));
 /** Returns the moment at which the day ends in the time zone, which is the start of the next day. */
 export const endOfDay = (day: string, timeZone: string): Date =>
-  startOfDayAfter(parseDay(day, timeZone), 1).toJSDate();
+  new Date(toTimestamp(day, timeZone, "24:00"));
 
 export const hasBegun = ({ from }: Stay, timeZone: string, now: Date): boolean =>
   from === null || startOfDay(from, timeZone) <= now;

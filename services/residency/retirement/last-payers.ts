@@ -5,12 +5,12 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { ResultOf } from "#shared/contract";
+import { addDays } from "#shared/days";
 import { type ContactDoc, listRecordIds } from "../contacts/contacts.ts";
 import { PAYING_RELATIONS } from "../contacts/payer-records.ts";
 import { withoutPredecessorDetails } from "../contacts/predecessor-details.ts";
 import type { ResidencyDoc, UnitUseChange } from "../model.ts";
 import { removedContacts } from "../repository.ts";
-import { shiftDay } from "../units/days.ts";
 
 type Occupant = ResultOf<"residency.occupancy">["people"][number];
 
@@ -62,7 +62,7 @@ export function extendToLastDay(
     returnToUse &&
     retirement.from < (returnToUse.from ?? returnToUse.at.slice(0, 10))
   ) {
-    const lastDay = shiftDay(retirement.from, -1);
+    const lastDay = addDays(retirement.from, -1);
     const { recordId: _, ...rest } = occupant;
     return [
       {

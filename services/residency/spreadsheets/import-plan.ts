@@ -2,8 +2,9 @@
  * Parses an uploaded list of units and people, and computes the changes that importing it would make. It runs in a
  * worker thread.
  */
-import { DateTime } from "luxon";
+
 import { type FieldError, InvalidInputError, newId } from "#backbone/basics";
+import { toLocalDay } from "#shared/days";
 import { loadPhoneParser } from "#shared/formats/phone";
 import { findCountryByTimeZone } from "#shared/tables/conventions";
 import { createFinding, toLeftOut } from "#shared/tables/findings";
@@ -117,7 +118,7 @@ export async function planImport(
         list.answers?.split(",").map((pair) => pair.split(":") as [string, string]),
       ),
       readPhone: await loadPhoneParser(country),
-      today: DateTime.fromJSDate(rules.now, { zone: timeZone }).toISODate() ?? "",
+      today: toLocalDay(rules.now, timeZone),
       // Shares are stored as whole numbers. A file's decimal shares are multiplied by a factor that is derived later.
       // Shares in JSON rows are already whole, so their default factor is 1.
       shareFactor: list.shareFactor ?? (table ? undefined : 1),

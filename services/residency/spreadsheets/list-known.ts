@@ -1,9 +1,10 @@
 /** Looks up the people whom a building has or has had, to compare the rows of an import with them. */
+
+import { addDays } from "#shared/days";
 import { contactKey } from "../contacts/contact-key.ts";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { Relation, UnitDoc } from "../model.ts";
 import type { Stay } from "../residencies/stay.ts";
-import { shiftDay } from "../units/days.ts";
 import { mergePeople, type Occupant } from "./export-rows.ts";
 import type { RowPerson } from "./list-rows.ts";
 import type { JoinedResident } from "./list-stays.ts";
@@ -96,7 +97,7 @@ export const listPredecessors = ({
       unitId,
       ...fields,
       ...contactDetails,
-      to: to && to < replacedFrom ? to : shiftDay(replacedFrom, -1),
+      to: to && to < replacedFrom ? to : addDays(replacedFrom, -1),
     }),
   );
 

@@ -1,8 +1,8 @@
 /** Asks about each owner whom an import omits while it adds another owner: has the unit been sold, or do both own it? */
 import type { FieldError } from "#backbone/basics";
+import { addDays } from "#shared/days";
 import { createFinding } from "#shared/tables/findings";
 import type { ContactDoc } from "../contacts/contacts.ts";
-import { shiftDay } from "../units/days.ts";
 import type { AnswerOptions, KnownPerson } from "./list-known.ts";
 import { formatCellPath, type ImportRow } from "./list-rows.ts";
 
@@ -63,7 +63,7 @@ function toSale(
   today: string,
 ): Sale | undefined {
   if (!from || from <= (seller.from ?? "")) return undefined;
-  const lastDay = shiftDay(from, -1);
+  const lastDay = addDays(from, -1);
   return { seller, lastDay, losesAccess: !!seller.residencyId && lastDay < today };
 }
 

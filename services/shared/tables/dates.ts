@@ -1,6 +1,6 @@
 /** Parses dates as people write them, such as `2026-03-31`, `1.4.21`, `31/03/2026` or `1. April 2021`. */
 
-import { DateTime } from "luxon";
+import { isValidDay } from "../days.ts";
 import { lazy } from "../flow/lazy.ts";
 import { fold } from "../text/fold.ts";
 import type { CellResult } from "./columns.ts";
@@ -79,15 +79,14 @@ export function readDate(text: string, now: Date, order?: DateOrder): CellResult
   const [yearText = "", month, day] = splitDate(dateText, resolvedOrder);
   const latestYear = now.getUTCFullYear() + MAX_YEARS_AHEAD;
   const year = Number(yearText);
-  const parts = {
-    year: yearText.length === 2 ? latestYear - ((latestYear - year) % 100) : year,
-    month: Number(month),
-    day: Number(day),
-  };
-  const value =
-    Object.values(parts).every(Boolean) &&
-    DateTime.utc(parts.year, parts.month, parts.day).toISODate();
-  return value
+  const fullYear =
+    yearText.length === 2 ? latestYear - ((latestYear - year) % 100) : year;
+  const value = [
+    String(fullYear).padStart(4, "0"),
+    month?.padStart(2, "0"),
+    day?.padStart(2, "0"),
+  ].join("-");
+  return fullYear && isValidDay(value)
     ? { value }
     : {
         fault: createFinding(

@@ -1,8 +1,9 @@
 /** Stores a building's service hours and targets, and builds the calendar by which its tickets' deadlines are counted. */
-import { DateTime } from "luxon";
+
 import type { Db } from "mongodb";
 import { DAY_MS } from "#backbone/basics";
 import type { BusinessHours, Calendar, OpeningHours } from "#shared/business-time";
+import { isValidDay } from "#shared/days";
 import { declareCollection } from "#shared/mongo/collection";
 import { DEFAULT_TARGET_HOURS, type ServiceLevel } from "../sla.ts";
 import type { Holiday } from "./holiday-calendars.ts";
@@ -79,7 +80,7 @@ export async function listSpecialDays(
     ...customDays,
   ].filter(
     // The validity check drops a yearly 29 February in years that are not leap years.
-    ({ date }) => date >= from && date <= to && DateTime.fromISO(date).isValid,
+    ({ date }) => date >= from && date <= to && isValidDay(date),
   );
   return [...new Map(daysInRange.map((day) => [day.date, day])).values()].sort((a, b) =>
     a.date < b.date ? -1 : 1,

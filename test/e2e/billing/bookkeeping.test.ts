@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
-import { DateTime } from "luxon";
 import type { Body } from "#harness/product";
+import { toLocalDay } from "#shared/days";
 import { camt } from "../../support/camt.ts";
 import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -25,7 +25,7 @@ const { rest, manager, ann, buildingId } = await setUp(async (defer) => {
 });
 
 describe("bookkeeping", () => {
-  const today = DateTime.now().setZone("Europe/Berlin").toISODate() as string;
+  const today = toLocalDay(Date.now(), "Europe/Berlin");
 
   const issueInvoice = async (unitPrice: number): Promise<Body> => {
     const asked = { buildingId, payerId: ann.id, lines: [{ text: "Key", unitPrice }] };

@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, it } from "@jest/globals";
-import { DateTime } from "luxon";
 import type { ApiResponse, Body, Person } from "#harness/product";
+import { toLocalTime } from "#shared/days";
 import { EVERY_DAY } from "../../support/bookable.ts";
 import { DAY, HOUR, setUpBookings, span } from "../../support/fixtures/bookings.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -104,9 +104,7 @@ describe("booking features", () => {
       const at = inHours(3);
       // A series keeps its local time when the clocks change.
       const inWeeks = (weeks: number) =>
-        span(
-          DateTime.fromMillis(at, { zone: "Europe/Berlin" }).plus({ weeks }).toMillis(),
-        );
+        span(toLocalTime(at, "Europe/Berlin").add({ weeks }).epochMilliseconds);
       await booked(bob, hall, inWeeks(1));
       const asked = { resourceId: hall.id, ...span(at), every: "week", count: 3 };
       const refused = await rest.as(ann).post("/booking-series", asked);

@@ -3,7 +3,6 @@
  * list.
  */
 import { expect, it } from "@jest/globals";
-import { DateTime } from "luxon";
 import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -15,14 +14,13 @@ await rest.moveIn(ann, manager, unitId);
 
 const timeZone = "Europe/Berlin";
 /** The Sunday on which the clocks go back next year. */
-const sunday = DateTime.fromObject(
-  { year: new Date().getFullYear() + 1, month: 11, day: 1 },
-  { zone: timeZone },
-)
-  .startOf("week")
-  .minus({ days: 1 });
+const november = new Temporal.PlainDate(new Date().getFullYear() + 1, 11, 1);
+const sunday = november.subtract({ days: november.dayOfWeek });
 const localTime = (days, hour = 0, minute = 0) =>
-  sunday.plus({ days }).set({ hour, minute }).toUTC().toISO();
+  new Date(
+    sunday.add({ days }).toZonedDateTime({ timeZone, plainTime: { hour, minute } })
+      .epochMilliseconds,
+  ).toISOString();
 async function setClockTo(time) {
   await clock.setAhead(Date.parse(time) - Date.now());
   await rest.renew(manager, ann);
@@ -68,7 +66,7 @@ it("counts each ticket in the week it was opened, and in the week it was resolve
 
   const { weeks, tickets, overdue } = await loadActivity();
   expect(weeks).toHaveLength(8);
-  expect(weeks[5].to).toBe(sunday.toISODate());
+  expect(weeks[5].to).toBe(sunday.toString());
   expect(tickets).toEqual({
     opened: [0, 0, 0, 0, 0, 3, 1, 0],
     ended: [0, 0, 0, 0, 0, 0, 2, 0],

@@ -1,7 +1,6 @@
 /** Tests users' notification settings through the REST API: preferences, language, quiet hours, SMS and push. */
 
 import { describe, expect, it } from "@jest/globals";
-import { DateTime } from "luxon";
 import { newId } from "#backbone/basics";
 import { setUpNotifications } from "../../support/fixtures/notifications.ts";
 import { Browser } from "../../support/peers/push.ts";
@@ -125,8 +124,9 @@ describe("notifications", () => {
 
   it("quiet hours delay e-mails until they end, but not in-app notifications or security e-mails", async () => {
     const quinn = await newResident("Quinn");
-    const wall = DateTime.now().setZone("Asia/Kathmandu");
-    const at = (hours: number) => wall.plus({ hours }).toFormat("HH:mm");
+    const wall = Temporal.Now.plainTimeISO("Asia/Kathmandu");
+    const at = (hours: number) =>
+      wall.add({ hours }).toString({ smallestUnit: "minute" });
     await rest.ok(200, rest.as(quinn).patch("/users/me", { timeZone: "Asia/Kathmandu" }));
     await set(quinn, { quietHours: { from: at(-1), to: at(2) } });
     const moved = await broker.backbone

@@ -3,10 +3,10 @@
  * orders.
  */
 import { describe, expect, it } from "@jest/globals";
-import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
 import { buildOfferLines, buildWorkSlot } from "#harness/market";
 import type { Body, Person } from "#harness/product";
+import { addDays } from "#shared/days";
 import { markBuildingOrders } from "../../../services/marketplace/migrations/mark-building-orders.ts";
 import { scheduleJobStateBackfill } from "../../../services/tickets/migrations/job-states.ts";
 import { migrate } from "../../support/fixtures/migrate.ts";
@@ -25,7 +25,7 @@ const { rest, world, broker, clock, admin, manager, buildingId, unitId } = await
 const building = `/buildings/${buildingId}`;
 const db = (service: string) => world.client.db(`${world.env.DB_PREFIX}_${service}`);
 const month = (months: number): string =>
-  DateTime.now().plus({ months }).toFormat("yyyy-MM");
+  Temporal.Now.plainDateISO().toPlainYearMonth().add({ months }).toString();
 async function callOk(
   by: Person,
   method: string,
@@ -141,9 +141,7 @@ describe("an owner who deletes her user account", () => {
     expect(await fetchStatus(manager, `/charge-runs/${run.id}/letters.pdf`)).toBe(200);
 
     const [{ contactId }] = await listPeople(jo);
-    const to = DateTime.fromISO(`${month(0)}-01`)
-      .minus({ days: 1 })
-      .toISODate();
+    const to = addDays(`${month(0)}-01`, -1);
     await callOk(manager, "PATCH", `/contacts/${contactId}`, { to });
     await post(`/units/${jo.unitId}/contacts`, { name: "Buyer", relation: "owner" });
     const before = await corrections();

@@ -1,14 +1,14 @@
 /** Tests the billing overview of a building: arrears by age, monthly totals and uncharged fees. */
 import { expect, it } from "@jest/globals";
-import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
+import { toLocalDate } from "#shared/days";
 import { classifyAge } from "../../../services/billing/features/reports/receivables.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 
 const billing = await setUpBilling();
-const today = () => DateTime.fromJSDate(billing.clock(), { zone: "Europe/Berlin" });
-const day = (days = 0) => today().plus({ days }).toISODate();
-const month = (months = 0) => today().plus({ months }).toFormat("yyyy-MM");
+const today = () => toLocalDate(billing.clock(), "Europe/Berlin");
+const day = (days = 0) => today().add({ days }).toString();
+const month = (months = 0) => today().toPlainYearMonth().add({ months }).toString();
 const overview = (buildingId: string) =>
   billing.call("billing.getOverview", { buildingId });
 const reason = "As agreed.";

@@ -4,9 +4,9 @@
  */
 import { expect } from "@jest/globals";
 import * as fc from "fast-check";
-import { DateTime } from "luxon";
 import { seedFees } from "#harness/fee-house";
 import type { Body, Person } from "#harness/product";
+import { toLocalDate } from "#shared/days";
 import { openProduct } from "../fixtures/product.ts";
 import type { Defer } from "../fixtures/set-up.ts";
 import { computeExpectedRights, type House, isStaff, type Member } from "./model.ts";
@@ -187,7 +187,10 @@ async function checkSentCopies(
 }
 
 async function loadDebts({ ask, boss, buildingId, planId }: Scene) {
-  const period = DateTime.now().plus({ months: 2 }).toFormat("yyyy-MM");
+  const period = toLocalDate(Date.now(), "UTC")
+    .toPlainYearMonth()
+    .add({ months: 2 })
+    .toString();
   const { charges } = await ask(
     boss,
     "GET",

@@ -3,9 +3,9 @@
  * the model. It returns false if it is not possible in the current state.
  */
 import { expect } from "@jest/globals";
-import { DateTime } from "luxon";
 import { buildOfferLines, buildWorkSlot } from "#harness/market";
 import type { Body, Person } from "#harness/product";
+import { toLocalDay } from "#shared/days";
 import {
   type House,
   isManager,
@@ -41,8 +41,7 @@ export interface Stage {
 type Step = (stage: Stage) => Promise<unknown>;
 
 const ROLES: readonly Role[] = ["manager", "staff", "provider", "provider"];
-const today = (): string =>
-  DateTime.now().setZone("Europe/Berlin").toFormat("yyyy-MM-dd");
+const today = (): string => toLocalDay(Date.now(), "Europe/Berlin");
 const pickMember = (
   { house, pick }: Stage,
   predicate: (member: Member) => unknown = () => true,
@@ -121,7 +120,7 @@ const deputise: Step = async (stage) => {
   const time = {
     userId: member.id,
     buildingIds: [stage.buildingId],
-    to: DateTime.now().plus({ days: 7 }).toUTC().toISO(),
+    to: new Date(Date.now() + 7 * 86_400_000).toISOString(),
   };
   member.deputyId = (await stage.ask(stage.admin, "POST", "/deputies", time)).id;
 };

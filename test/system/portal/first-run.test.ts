@@ -3,7 +3,6 @@
  * in the browser.
  */
 import { expect, it } from "@jest/globals";
-import { DateTime } from "luxon";
 import type { Page } from "playwright-core";
 import { waitFor } from "#harness/waits";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
@@ -36,9 +35,13 @@ const { admin, findInvitation, open, logIn } = await setUp(async (defer) => {
   return { admin, findInvitation, ...(await openBrowser(defer, rest.url)) };
 });
 
-const lastMonth = DateTime.now().setZone("Europe/Berlin").minus({ months: 1 });
-const monthName = lastMonth.setLocale("en").toFormat("LLLL yyyy");
-const on = (day: number): string => lastMonth.set({ day }).toFormat("yyyy-MM-dd");
+const lastMonth = Temporal.Now.plainDateISO("Europe/Berlin")
+  .toPlainYearMonth()
+  .subtract({ months: 1 });
+const monthName = lastMonth
+  .toPlainDate({ day: 1 })
+  .toLocaleString("en", { month: "long", year: "numeric" });
+const on = (day: number): string => lastMonth.toPlainDate({ day }).toString();
 
 async function accept(email: string, name: string): Promise<Page> {
   const page = await open(await findInvitation(email), { viewport: DESK });
@@ -120,7 +123,7 @@ async function openMoney(page: Page, tab: string): Promise<void> {
 }
 
 async function chargeAndCorrect(page: Page): Promise<void> {
-  const period = lastMonth.toFormat("yyyy-MM");
+  const period = lastMonth.toString();
   await openMenuEntry(page, "Start");
   await link(page, `To charge: House fee, ${monthName}`).click();
   await sees(page, "2 invoices, €5,000.00 in all.");

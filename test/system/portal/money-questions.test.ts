@@ -3,7 +3,6 @@
  * transfers and a flat's last day.
  */
 import { expect, it } from "@jest/globals";
-import { DateTime } from "luxon";
 import { camt, IBAN } from "../../support/camt.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
@@ -19,8 +18,8 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { rest, world, manager, buildingId, logIn } = await setUpPortal();
 const building = `/buildings/${buildingId}`;
-const now = DateTime.now().setZone("Europe/Berlin");
-const month = now.minus({ months: 1 }).toFormat("yyyy-MM");
+const now = Temporal.Now.plainDateISO("Europe/Berlin");
+const month = now.subtract({ months: 1 }).toPlainYearMonth().toString();
 const open = (path) => logIn(manager, `/app${path}`, { viewport: DESK });
 
 async function callApi(method, path, body?) {
@@ -117,7 +116,9 @@ describeInChromium("billing decisions in the portal", () => {
     await button(page, "Correct these").click();
     await sees(page, /^How much of this credit note is a discount/);
     const dialog = page.getByRole("dialog");
-    const sellersShare = Math.round((30_000 * 21) / now.minus({ months: 1 }).daysInMonth);
+    const sellersShare = Math.round(
+      (30_000 * 21) / now.subtract({ months: 1 }).daysInMonth,
+    );
     for (const [answer, amount] of [
       ["20", sellersShare - 2_000],
       ["0", sellersShare],
@@ -187,7 +188,7 @@ describeInChromium("billing decisions in the portal", () => {
     const { number } = await writeInvoice("Stan Order", "Garage");
     const entry = {
       amount: "90.00",
-      day: now.toISODate(),
+      day: now.toString(),
       name: "Stan Order",
       text: number,
     };
@@ -215,7 +216,7 @@ describeInChromium("billing decisions in the portal", () => {
     await link(page, /^B2$/).click();
     await button(page, "Remove the flat").click();
     await sees(page, "People taken off the list");
-    await submitDialog(page, { "Pays fees until": now.plus({ days: 9 }).toISODate() });
+    await submitDialog(page, { "Pays fees until": now.add({ days: 9 }).toString() });
     await sees(page, "This flat will be removed.");
     await sees(page, "Ben Ash");
     await look(page, "questions-last-day");

@@ -1,7 +1,6 @@
 /** Tests one month of a manager's bookkeeping in the portal. Each test depends on the one before. */
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
-import { DateTime } from "luxon";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 
@@ -11,11 +10,10 @@ const building = `/buildings/${buildingId}`;
 const office = rest.as(manager);
 const get = async (path) => (await rest.ok(200, office.get(path))).body;
 const post = async (path, body) => (await rest.ok(201, office.post(path, body))).body;
-const lastMonth = DateTime.now()
-  .setZone("Europe/Berlin")
-  .minus({ months: 1 })
-  .startOf("month");
-const on = (day) => lastMonth.set({ day }).toISODate();
+const lastMonth = Temporal.Now.plainDateISO("Europe/Berlin")
+  .toPlainYearMonth()
+  .subtract({ months: 1 });
+const on = (day) => lastMonth.toPlainDate({ day }).toString();
 
 const open = (path, options) =>
   logIn(manager, `/app/money${path}`, { viewport: DESK, ...options });
@@ -93,9 +91,7 @@ describeInChromium("a manager's month of bookkeeping", () => {
     await page.getByLabel("First day").fill(on(1));
     await look(page, "money-plan-new");
     await button(page, "Save").click();
-    await page
-      .getByLabel("Period", { exact: true })
-      .selectOption(lastMonth.toFormat("yyyy-MM"));
+    await page.getByLabel("Period", { exact: true }).selectOption(lastMonth.toString());
     await page.getByText("To charge: 3 invoices, €930.00 in all.").waitFor();
     await page.getByText("no payer is known: A4").waitFor();
     await look(page, "money-plan");
@@ -112,7 +108,7 @@ describeInChromium("a manager's month of bookkeeping", () => {
   it("the manager imports charges, and discards one of the drafts", async () => {
     const page = await open("/fees");
     await link(page, "Import charges").click();
-    const due = lastMonth.plus({ months: 3 }).toISODate();
+    const due = lastMonth.add({ months: 3 }).toPlainDate({ day: 1 }).toString();
     await upload(page, "heating.csv", [
       "unit,text,amount,due",
       `A3,Heating,45.50,${due}`,
@@ -329,7 +325,7 @@ describeInChromium("a manager's month of bookkeeping", () => {
     expect(await downloadText(page, "Journal (CSV)")).toContain("Zinsen");
     await look(page, "money-books");
     expect((await get(`${building}/periods`)).items).toMatchObject([
-      { until: lastMonth.endOf("month").toISODate() },
+      { until: on(lastMonth.daysInMonth) },
     ]);
   });
 

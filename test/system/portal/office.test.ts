@@ -1,6 +1,5 @@
 /** Tests the administration of buildings, flats and people in the portal. */
 import { expect, it } from "@jest/globals";
-import { DateTime } from "luxon";
 import { generate } from "otplib";
 import type { Body, Person } from "#harness/product";
 import { recordSelfCheck } from "../../../services/ops/self-check.ts";
@@ -41,7 +40,7 @@ const { olga, carl } = await setUp(async () => {
   }));
   await post(`${building}/import`, { rows }, 200);
   await rest.ok(200, rest.as(manager).patch(`${building}/billing`, { currency: "EUR" }));
-  const month = DateTime.now().toFormat("yyyy-MM");
+  const month = Temporal.Now.plainDateISO().toPlainYearMonth().toString();
   const plan = await post(`${building}/charge-plans`, {
     name: "House fee",
     basis: "share",
@@ -173,7 +172,7 @@ describeInChromium("a manager's office tasks", () => {
 
   it("a manager names a deputy for at most 100 days, and ends the period early", async () => {
     const page = await open(manager, "/people/staff");
-    const inDays = (days: number) => DateTime.now().plus({ days }).toFormat("yyyy-MM-dd");
+    const inDays = (days: number) => Temporal.Now.plainDateISO().add({ days }).toString();
     await button(page, "Name a deputy").click();
     await fill(page.getByRole("dialog"), { Deputy: carl.id, "Last day": inDays(200) });
     await button(page, "Save").click();

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import * as fc from "fast-check";
-import { DateTime } from "luxon";
+import { toLocalTime, toTimestamp } from "#shared/days";
 import { checkSpan, parseTime } from "../../../services/booking/bookings/period.ts";
 import { computeAvailability } from "../../../services/booking/resources/availability.ts";
 import { computeDay } from "../../../services/booking/resources/calendar.ts";
@@ -49,9 +49,7 @@ describe("slots", () => {
             { openingHours, slotMinutes, unit, maxSlots: 1 },
             timeZone,
           );
-          const start = DateTime.fromISO("2027-03-02", { zone: timeZone }).plus({
-            days: ahead,
-          });
+          const start = Temporal.PlainDate.from("2027-03-02").add({ days: ahead });
           const computedDay = computeDay(resource, start);
           let last = 0;
           for (const slot of computedDay.slots) {
@@ -85,14 +83,10 @@ describe("slots", () => {
     });
     await fc.assert(
       fc.property(zone, moment, (timeZone, date) => {
-        const text = DateTime.fromJSDate(date, { zone: "UTC" }).toFormat(
-          "yyyy-MM-dd'T'HH:mm",
-        );
+        const text = date.toISOString().slice(0, 16);
         const errorCode = codeOf(() => {
           const read = parseTime(text, timeZone, "from");
-          expect(
-            DateTime.fromJSDate(read, { zone: timeZone }).toFormat("yyyy-MM-dd'T'HH:mm"),
-          ).toBe(text);
+          expect(toLocalTime(read, timeZone).toString().slice(0, 16)).toBe(text);
         });
         expect(["", "TIME_IN_DST_GAP", "TIME_AMBIGUOUS"]).toContain(errorCode);
       }),
@@ -187,17 +181,13 @@ describe("opening hours past midnight", () => {
       exceptions: [{ date: "2027-03-05", hours: [{ from: "20:00", to: "04:00" }] }],
     };
     const resource = bookable({ openingHours: [always], ...party });
-    const friday = computeDay(
-      resource,
-      DateTime.fromISO("2027-03-05", { zone: "Europe/Berlin" }),
-    );
+    const friday = computeDay(resource, Temporal.PlainDate.from("2027-03-05"));
     expect(friday.slots).toHaveLength(4);
     expect(verdict(resource, "2027-03-05T22:00", "2027-03-06T02:00")).toBe(4);
   });
 
   it("availability lists each slot on the day on which it begins", () => {
-    const at = (text: string) =>
-      DateTime.fromISO(text, { zone: "Europe/Berlin" }).toMillis();
+    const at = (text: string) => toTimestamp(text, "Europe/Berlin");
     const query = {
       from: at("2027-03-06"),
       to: at("2027-03-07"),

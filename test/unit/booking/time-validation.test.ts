@@ -1,7 +1,6 @@
 /** Tests the validation of booking times, including days of 23 and 25 hours. */
 
 import { describe, expect, it } from "@jest/globals";
-import { DateTime } from "luxon";
 import { parseTime } from "../../../services/booking/bookings/period.ts";
 import { computeDay } from "../../../services/booking/resources/calendar.ts";
 import type { RulesParams } from "../../../services/booking/resources/resource.ts";
@@ -192,7 +191,7 @@ describe("validation of booking times", () => {
 
 describe("daylight saving changes", () => {
   const countSlots = (date: string, rules: Partial<RulesParams> = {}): number => {
-    const start = DateTime.fromISO(date, { zone: "Europe/Berlin" });
+    const start = Temporal.PlainDate.from(date);
     return computeDay(bookable({ openingHours: ALWAYS_OPEN, ...rules }), start).slots
       .length;
   };

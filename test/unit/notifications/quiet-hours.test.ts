@@ -1,7 +1,7 @@
 /** Tests when notifications are sent after quiet hours, and the time of the next digest. */
 import { describe, expect, it } from "@jest/globals";
 import * as fc from "fast-check";
-import { DateTime } from "luxon";
+import { toLocalTime } from "#shared/days";
 import {
   afterQuietHours,
   nextLocalTime,
@@ -86,7 +86,9 @@ describe("quiet hours", () => {
       fc.property(year, clock, clock, zones, (now, start, end, zone) => {
         const [from, to] = [formatClock(start), formatClock(end)];
         const sendAt = afterQuietHours(now, { from, to }, zone);
-        const localTime = DateTime.fromJSDate(sendAt, { zone }).toFormat("HH:mm");
+        const localTime = toLocalTime(sendAt, zone)
+          .toPlainTime()
+          .toString({ smallestUnit: "minute" });
         const isQuiet =
           from <= to
             ? localTime >= from && localTime < to

@@ -1,7 +1,8 @@
 /** Issues invoices and credit notes. This is the only place where they get their numbers. */
-import { DateTime } from "luxon";
+
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
+import { toLocalDate } from "#shared/days";
 import { inWorker } from "#shared/workers/pool";
 import { publishIssued } from "../../documents/invoices/events.ts";
 import {
@@ -63,7 +64,7 @@ export async function issueAll(
 ): Promise<InvoiceDoc[]> {
   const { settings, kind, drafts, applyPrepayment = (invoice) => invoice } = request;
   const { timeZone } = settings.house;
-  const { year } = DateTime.fromJSDate(tx.now, { zone: timeZone });
+  const { year } = toLocalDate(tx.now, timeZone);
   const { _id: buildingId, prefix } = settings;
   const isProviderSeries = drafts[0]?.soldBy !== undefined;
   const series = { buildingId, kind, prefix, year, isProviderSeries };

@@ -1,5 +1,5 @@
 /** Decides on which day a ledger entry is booked. The functions are pure. */
-import { DateTime } from "luxon";
+import { addDays, toLocalDay } from "#shared/days";
 
 export interface Calendar {
   timeZone: string;
@@ -20,11 +20,9 @@ export interface PostingDays {
   movedOn?: string;
 }
 
-export const toLocalDay = (time: Date, zone: string): string =>
-  DateTime.fromJSDate(time, { zone }).toISODate() as string;
+export { toLocalDay };
 
-export const dayAfter = (day: string): string =>
-  DateTime.fromISO(day, { zone: "UTC" }).plus({ days: 1 }).toISODate() as string;
+export const dayAfter = (day: string): string => addDays(day, 1);
 
 /**
  * Returns the day on which an entry is booked: the day on which the money moved, or the first open day if that day is

@@ -1,8 +1,9 @@
 /** Renders a statement of account on A4. Runs in a worker thread. */
-import { DateTime } from "luxon";
+
 import { drawAddressWindow, splitAddress } from "#shared/documents/envelope";
 import { drawPdf } from "#shared/documents/pdf";
 import { formatCurrency } from "#shared/money";
+import { formatLocalDay } from "#shared/text/date-format";
 import type { Language, Seller } from "../../documents/invoices/model.ts";
 import type { AccountStatement } from "./statement.ts";
 import { statementWords } from "./statement-words.ts";
@@ -24,8 +25,7 @@ export function renderAccount(input: StatementPdfInput): Promise<Buffer> {
   const { name, address, currency, from, to, opening, lines, reserved = 0 } = statement;
   const closing = statement.closing + reserved;
   const words = statementWords(language);
-  const formatDay = (text: string): string =>
-    DateTime.fromISO(text).setLocale(words.locale).toLocaleString(DateTime.DATE_MED);
+  const formatDay = (text: string): string => formatLocalDay(text, words.locale);
   const formatAmount = (amount: number): string =>
     currency === "" ? "" : formatCurrency(words.locale, { amount, currency }, "code");
   const bold = (texts: readonly string[]) =>

@@ -2,28 +2,22 @@
  * Helpers for calendar days. Payment terms and reminders count days in the building's time zone. This file does not
  * access the database.
  */
-import { DateTime } from "luxon";
+
 import { DAY_MS } from "#backbone/basics";
+import { addDays, toLocalDate, toLocalDay, toTimestamp } from "#shared/days";
 
-const addDaysInZone = (time: Date, days: number, zone: string): DateTime =>
-  DateTime.fromJSDate(time, { zone }).plus({ days });
+export { addDays, toLocalDay };
 
-export const endOfDay = (day: string, timeZone: string): Date =>
-  DateTime.fromISO(day, { zone: timeZone }).endOf("day").toJSDate();
+/** Returns the last millisecond of a day. */
+export const endOfDay = (day: Temporal.PlainDate | string, timeZone: string): Date =>
+  new Date(toTimestamp(day, timeZone, "24:00") - 1);
 
 export const endOfDayAfter = (time: Date, days: number, zone: string): Date =>
-  addDaysInZone(time, days, zone).endOf("day").toJSDate();
+  endOfDay(toLocalDate(time, zone).add({ days }), zone);
 
 /** Returns 09:00 on the day that is `days` days after `time`, so that no message is sent at midnight. */
 export const morningAfter = (time: Date, days: number, zone: string): Date =>
-  addDaysInZone(time, days, zone).set({ hour: 9 }).startOf("hour").toJSDate();
-
-/** Returns the date of `time` in the given time zone, such as `2026-01-31`. */
-export const toLocalDay = (time: Date, zone: string): string =>
-  DateTime.fromJSDate(time, { zone }).toFormat("yyyy-MM-dd");
-
-export const addDays = (day: string, days: number): string =>
-  DateTime.fromISO(day, { zone: "utc" }).plus({ days }).toFormat("yyyy-MM-dd");
+  new Date(toTimestamp(toLocalDate(time, zone).add({ days }), zone, "09:00"));
 
 /** Returns a MongoDB condition that matches the dates at most `days` days before or after `day`. */
 export const buildDayRangeFilter = (day: string, days: number) => ({

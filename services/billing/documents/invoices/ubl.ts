@@ -2,7 +2,7 @@
  * Renders an electronic invoice: EN 16931 in UBL 2.1 syntax. The standard prescribes the element order. This file does
  * not access the database.
  */
-import { DateTime } from "luxon";
+import { toLocalDay } from "#shared/days";
 import { toOneLine } from "#shared/documents/envelope";
 import { getCurrencyDigits } from "#shared/formats/currency";
 import { toDecimalString } from "#shared/money";
@@ -49,7 +49,7 @@ export function ublOf(invoice: InvoiceDoc, timeZone: string): string {
     "#": toDecimalString({ amount: value, currency }),
   });
   const formatDay = (time: Date | null): string | undefined =>
-    (time && DateTime.fromJSDate(time, { zone: timeZone }).toISODate()) ?? undefined;
+    time ? toLocalDay(time, timeZone) : undefined;
   const isOutsideTaxScope = taxes.some(({ category }) => category === "O");
   const content: XmlNode = {
     "@xmlns": `${UBL_NAMESPACE}:${name}-2`,

@@ -1,10 +1,10 @@
 /** Renders reminder letters as a PDF in A4, laid out for a window envelope. This code runs in a worker thread. */
 
-import { DateTime } from "luxon";
 import { drawAddressWindow, splitAddress, toOneLine } from "#shared/documents/envelope";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
 import { type Messages, messages } from "#shared/messages";
 import { formatCurrency } from "#shared/money";
+import { formatLocalDay } from "#shared/text/date-format";
 import { formatInGroups } from "../../documents/basics/reference.ts";
 import type { Language, Party } from "../../documents/invoices/model.ts";
 import type { Notice } from "./notice.ts";
@@ -51,8 +51,7 @@ function drawLetter(pdf: Pdf, letter: Letter): void {
     pdf,
     letter,
     texts,
-    formatDay: (text) =>
-      DateTime.fromISO(text).setLocale(locale).toLocaleString(DateTime.DATE_MED),
+    formatDay: (text) => formatLocalDay(text, locale),
     formatAmount: (amount) =>
       formatCurrency(locale, { amount, currency: letter.currency }, "code"),
   };

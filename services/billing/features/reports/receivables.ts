@@ -1,9 +1,10 @@
 /**
  * The queries for a building's money overview. Its totals and its detail rows share them, so that the two always agree.
  */
-import { DateTime } from "luxon";
+
 import type { Db, Document, Filter } from "mongodb";
 import { DAY_MS } from "#backbone/basics";
+import { toTimestamp } from "#shared/days";
 import { OUTSTANDING_EXPRESSION } from "../../books/payers/balances.ts";
 import { items, OPEN_ITEM_FILTER, UNPAID_FILTER } from "../../books/payers/repository.ts";
 import type { InvoiceDoc } from "../../documents/invoices/model.ts";
@@ -85,18 +86,21 @@ export function matchMonths(
   count: number,
   zone: string,
 ): Filter<InvoiceDoc> {
-  const from = DateTime.fromISO(firstMonth, { zone });
-  const to = from.plus({ months: count });
+  const from = Temporal.PlainDate.from(`${firstMonth}-01`);
+  const to = from.add({ months: count });
   return {
     kind: "invoice",
     soldBy: { $exists: false },
     ...ISSUED_NOT_VOID,
     $or: [
-      { buildingId, "period.from": { $gte: from.toISODate(), $lt: to.toISODate() } },
+      { buildingId, "period.from": { $gte: from.toString(), $lt: to.toString() } },
       {
         buildingId,
         "period.from": null,
-        issuedAt: { $gte: from.toJSDate(), $lt: to.toJSDate() },
+        issuedAt: {
+          $gte: new Date(toTimestamp(from, zone)),
+          $lt: new Date(toTimestamp(to, zone)),
+        },
       },
     ],
   };

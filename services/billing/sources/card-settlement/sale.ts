@@ -2,8 +2,10 @@
  * Pure functions that build the seller, buyer and lines of an invoice. The seller of a booking is the building, and the
  * seller of a job is the service provider.
  */
-import { DateTime } from "luxon";
+
 import type { ResultOf } from "#shared/contract";
+import { toLocalDay } from "#shared/days";
+import { getDateFormat } from "#shared/text/date-format";
 import { splitByWeights } from "../../documents/basics/money.ts";
 import type { DraftContent, Line } from "../../documents/invoices/model.ts";
 import { invoiceWords } from "../../documents/invoices/pdf/words.ts";
@@ -34,15 +36,11 @@ export function buildBookingSale(
   settings: SettingsDoc,
 ): Sale {
   const { taxRate, taxCategory, language, house } = settings;
-  const [start, end] = [from, to].map((time) =>
-    DateTime.fromISO(time, { zone: house.timeZone }).setLocale(
-      invoiceWords(language).locale,
-    ),
-  ) as [DateTime, DateTime];
-  const endFormat = end.hasSame(start, "day")
-    ? DateTime.TIME_SIMPLE
-    : DateTime.DATETIME_MED;
-  const timeRange = `${start.toLocaleString(DateTime.DATETIME_MED)} – ${end.toLocaleString(endFormat)}`;
+  const [start, end] = [new Date(from), new Date(to)];
+  const format = (time: Date, style: "time" | "dayAndTime"): string =>
+    getDateFormat(invoiceWords(language).locale, style, house.timeZone).format(time);
+  const isOneDay = toLocalDay(start, house.timeZone) === toLocalDay(end, house.timeZone);
+  const timeRange = `${format(start, "dayAndTime")} – ${format(end, isOneDay ? "time" : "dayAndTime")}`;
   return {
     seller: toSeller(settings),
     buyer: toResidentBuyer(settings, payerName),
@@ -68,7 +66,7 @@ export function buildJobSale(
   // charges tax on another line, and otherwise "out of scope" (O).
   const zeroRateCategory = isTaxed || sellerDetails.taxId !== null ? "E" : "O";
   const toLocalDate = (time: string): string =>
-    DateTime.fromISO(time, { zone: settings.house.timeZone }).toFormat("yyyy-MM-dd");
+    toLocalDay(new Date(time), settings.house.timeZone);
   return {
     seller: { ...sellerDetails, name, iban: null },
     buyer: isForHouse ? buildingAsBuyer : toResidentBuyer(settings, payerName),

@@ -2,8 +2,10 @@
  * Dates (`2026-01-31`) and periods (`2026-01`, `2026-Q1`, `2026`) in a building's calendar, as strings. This file does
  * not access the database.
  */
-import { DateTime } from "luxon";
+
 import { DAY_MS } from "#backbone/basics";
+import { addDays, toLocalDay, toTimestamp } from "#shared/days";
+import { endOfDay } from "../../documents/basics/days.ts";
 import { computeShare } from "../../documents/basics/money.ts";
 
 export type Interval = "month" | "quarter" | "year";
@@ -25,36 +27,34 @@ export const PERIOD_EXAMPLES: Readonly<Record<Interval, string>> = {
   year: "2026",
 };
 
-const parseDay = (text: string): DateTime => DateTime.fromISO(text, { zone: "UTC" });
-const formatDay = (day: DateTime): string => day.toISODate() ?? "";
+const MONTHS: Readonly<Record<Interval, number>> = { month: 1, quarter: 3, year: 12 };
 
 /**
  * Returns the first and last day of a period such as `2026-Q1`, or undefined if its format doesn't match the interval.
  */
 export function periodToSpan(interval: Interval, period: string): Span | undefined {
   if (!PERIOD_PATTERNS[interval].test(period)) return undefined;
-  const quarter = /^(\d{4})-Q(\d)$/.exec(period);
-  const firstMonth = quarter
-    ? `${quarter[1]}-${String(Number(quarter[2]) * 3 - 2).padStart(2, "0")}`
-    : period;
-  const from = parseDay(firstMonth);
-  return { from: formatDay(from), to: formatDay(from.endOf(interval)) };
+  const [year = 0, number = 1] = period.split(/-Q?/).map(Number);
+  const from = new Temporal.PlainDate(
+    year,
+    (number - 1) * MONTHS[interval] + 1,
+    1,
+  ).toString();
+  return { from, to: dayBefore(getNextPeriodStart(interval, from)) };
 }
 
-const PERIOD_FORMATS: Readonly<Record<Interval, string>> = {
-  month: "yyyy-MM",
-  quarter: "yyyy-'Q'q",
-  year: "yyyy",
-};
-export const dayToPeriod = (interval: Interval, day: string): string =>
-  parseDay(day).toFormat(PERIOD_FORMATS[interval]);
+export function dayToPeriod(interval: Interval, day: string): string {
+  const [year = "", month] = day.split("-");
+  const quarter = Math.ceil(Number(month) / MONTHS.quarter);
+  return { month: `${year}-${month}`, quarter: `${year}-Q${quarter}`, year }[interval];
+}
+
 /** Returns the first day of the period after the one that contains `day`. */
-export const getNextPeriodStart = (interval: Interval, day: string): string =>
-  formatDay(
-    parseDay(day)
-      .startOf(interval)
-      .plus({ [interval]: 1 }),
-  );
+export function getNextPeriodStart(interval: Interval, day: string): string {
+  const { year, month } = Temporal.PlainDate.from(day);
+  const months = Math.ceil(month / MONTHS[interval]) * MONTHS[interval];
+  return new Temporal.PlainDate(year, 1, 1).add({ months }).toString();
+}
 
 /** Returns the days that two spans have in common, or undefined if there are none. ISO dates can be sorted as strings. */
 export function intersect(a: Span, b: Span): Span | undefined {
@@ -82,16 +82,11 @@ export const subtractSpans = (span: Span, excludedSpans: readonly Span[]): Span[
     [span],
   );
 
-// Counts the days of a span without using Luxon, which is too slow to call for every invoice of a large building.
 export const countDays = ({ from, to }: Span): number =>
   (Date.parse(to) - Date.parse(from)) / DAY_MS + 1;
 
-const shiftDay = (day: string, days: number): string =>
-  new Date(Date.parse(day) + days * DAY_MS)
-    .toISOString()
-    .slice(0, -"T00:00:00.000Z".length);
-export const dayAfter = (day: string): string => shiftDay(day, 1);
-export const dayBefore = (day: string): string => shiftDay(day, -1);
+export const dayAfter = (day: string): string => addDays(day, 1);
+export const dayBefore = (day: string): string => addDays(day, -1);
 
 /**
  * Returns the part of a period's `amount` that falls on `days`. For example, 10 of 31 days of €310 cost €100. The
@@ -109,12 +104,12 @@ export function prorate(amount: number, periodSpan: Span, days: Span): number {
 
 /** Returns the date of an ISO timestamp in the given time zone. */
 export const timestampToDay = (time: string, timeZone: string): string =>
-  formatDay(DateTime.fromISO(time, { zone: "UTC" }).setZone(timeZone));
+  toLocalDay(new Date(time), timeZone);
 
 /** Returns 06:00 on the given day in the given time zone. */
 export const toMorning = (day: string, timeZone: string): Date =>
-  DateTime.fromISO(day, { zone: timeZone }).set({ hour: 6 }).toJSDate();
+  new Date(toTimestamp(day, timeZone, "06:00"));
 
 /** Returns the time at which a fee is due: the end of day number `day` in the month in which the span begins. */
 export const computeDueTime = ({ from }: Span, day: number, timeZone: string): Date =>
-  DateTime.fromISO(from, { zone: timeZone }).set({ day }).endOf("day").toJSDate();
+  endOfDay(Temporal.PlainDate.from(from).with({ day }), timeZone);

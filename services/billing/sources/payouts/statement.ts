@@ -1,9 +1,9 @@
 /** Renders a provider's earnings for a period as an A4 PDF: each job, and the totals. */
 
-import { DateTime } from "luxon";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
 import type { Language } from "#shared/languages";
 import { formatCurrency } from "#shared/money";
+import { getDateFormat } from "#shared/text/date-format";
 import { computeNetEarning, type EarningDoc } from "./model.ts";
 import { getStatementTexts, type StatementTexts } from "./statement-words.ts";
 
@@ -51,10 +51,7 @@ export function renderStatement({
   language,
 }: Statement): Promise<Buffer> {
   const labels = getStatementTexts(language);
-  const formatDay = (at: Date): string =>
-    DateTime.fromJSDate(at, { zone: "utc" })
-      .setLocale(labels.locale)
-      .toLocaleString(DateTime.DATE_MED);
+  const formatDay = (at: Date): string => getDateFormat(labels.locale, "day").format(at);
   return drawPdf({ title: labels.title, language }, (pdf) => {
     pdf.addPage();
     pdf.font("bold").fontSize(15).text(labels.title);

@@ -4,6 +4,7 @@
  */
 
 import { checkVersion } from "#backbone/basics";
+import { addDays } from "#shared/days";
 import { implement } from "#shared/domain/implement";
 import { unitKey } from "#shared/text/name-key";
 import { NotRetiredError, UnitRetiredError } from "../../errors.ts";
@@ -17,7 +18,6 @@ import {
 } from "../../repository.ts";
 import { loadUnit } from "../../residencies/decide.ts";
 import { endOfDay, toLocalDay } from "../../residencies/stay.ts";
-import { shiftDay } from "../../units/days.ts";
 import { appendUseChange, findRetirement, undoRetirement } from "../../units/history.ts";
 import { buildUniqueNameKey } from "../../units/unit-names.ts";
 import { checkConfirmed, countAffected, loadOpenWork } from "../affected.ts";
@@ -55,7 +55,7 @@ export const retireUnit = implement(
         ...unit,
         // Frees the unit's name, so that a new unit with the same name can be created.
         nameKey: buildUniqueNameKey(unit),
-        ...appendUseChange(unit, false, lastDay && shiftDay(lastDay, 1), tx.now),
+        ...appendUseChange(unit, false, lastDay && addDays(lastDay, 1), tx.now),
         ...nextVersionFields(unit, tx.now),
       };
       const dueAt = lastDay ? endOfDay(lastDay, timeZone) : tx.now;

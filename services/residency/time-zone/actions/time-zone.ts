@@ -1,9 +1,9 @@
 /** Actions that preview and carry out the correction of a building's time zone. */
 
-import { DateTime } from "luxon";
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
+import { toLocalTime } from "#shared/days";
 import { implement } from "#shared/domain/implement";
 import { save } from "#shared/mongo/save";
 import { TimeZoneUnconfirmedError } from "../../errors.ts";
@@ -31,7 +31,7 @@ async function countAffected(db: Db, call: Call, buildingId: string) {
 }
 
 const formatLocalTime = (timeZone: string, now: Date): string =>
-  DateTime.fromJSDate(now, { zone: timeZone }).toFormat("yyyy-MM-dd'T'HH:mm");
+  toLocalTime(now, timeZone).toPlainDateTime().toString({ smallestUnit: "minute" });
 
 export const previewTimeZone = implement(
   "residency.previewTimeZone",

@@ -1,8 +1,7 @@
-import { DateTime } from "luxon";
 import pLimit from "p-limit";
 import { NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
-import { startOfDayAfter } from "#shared/business-time";
+import { toLocalDate, toTimestamp } from "#shared/days";
 import { implement } from "#shared/domain/implement";
 import { createTolerantReader, type TolerantReader } from "#shared/domain/reader";
 import { BUILDING_CONCURRENCY } from "../../start/work.ts";
@@ -12,13 +11,20 @@ const ACTIVITY_WEEKS = 8;
 async function loadActivity(
   { get: tryCall }: TolerantReader,
   buildingId: string,
-  now: DateTime,
+  now: Date,
+  timeZone: string,
 ) {
-  const firstMonday = startOfDayAfter(now.startOf("week"), -7 * (ACTIVITY_WEEKS - 1));
+  const today = toLocalDate(now, timeZone);
+  const firstMonday = today.subtract({
+    weeks: ACTIVITY_WEEKS - 1,
+    days: today.dayOfWeek - 1,
+  });
   const mondays = Array.from({ length: ACTIVITY_WEEKS + 1 }, (_, week) =>
-    startOfDayAfter(firstMonday, 7 * week),
+    firstMonday.add({ weeks: week }),
   );
-  const bounds = mondays.map((monday) => monday.toJSDate().toISOString());
+  const bounds = mondays.map((monday) =>
+    new Date(toTimestamp(monday, timeZone)).toISOString(),
+  );
   const [tickets, overduePage, usage] = await Promise.all([
     tryCall("tickets.getActivity", { buildingId, bounds }),
     tryCall("tickets.list", { buildingId, overdue: true, sort: "due", limit: 5 }),
@@ -30,8 +36,8 @@ async function loadActivity(
   ]);
   return {
     weeks: mondays.slice(0, -1).map((monday) => ({
-      from: monday.toISODate() ?? "",
-      to: startOfDayAfter(monday, 6).toISODate() ?? "",
+      from: monday.toString(),
+      to: monday.add({ days: 6 }).toString(),
     })),
     tickets,
     overdue:
@@ -58,7 +64,7 @@ export const overview = implement(
         const [money, totals, activity] = await Promise.all([
           tryCall("billing.getOverview", { buildingId }),
           tryCall("tickets.totals", { buildingId, status: ["open", "in_progress"] }),
-          zone && loadActivity(reader, buildingId, DateTime.fromJSDate(now, { zone })),
+          zone && loadActivity(reader, buildingId, now, zone),
         ]);
         const tickets = totals && {
           open: totals.total,

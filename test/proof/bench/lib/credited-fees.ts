@@ -1,5 +1,4 @@
 /** Creates a building with years of house fees, in which every invoice of the last month has a credit note. */
-import { DateTime } from "luxon";
 import { newId } from "#backbone/basics";
 import type { World } from "#harness/cluster";
 import { seedFees } from "#harness/fee-house";
@@ -38,11 +37,8 @@ export async function seedCreditedFees(
     .collection<Body>("charge_plans")
     .updateOne({ _id: planId }, { $set: { from: "2020-01-01" } });
   for (let monthsBack = 1; monthsBack < months; monthsBack++) {
-    const month = DateTime.fromISO(period).minus({ months: monthsBack });
-    await rest.ok(
-      201,
-      send("POST", `${planPath}/runs`, { period: month.toFormat("yyyy-MM") }),
-    );
+    const month = Temporal.PlainYearMonth.from(period).subtract({ months: monthsBack });
+    await rest.ok(201, send("POST", `${planPath}/runs`, { period: month.toString() }));
   }
   await invoices.updateMany({ buildingId, status: "draft" }, [
     { $set: { status: "paid", paid: "$total", number: "$_id", issuedAt: "$createdAt" } },

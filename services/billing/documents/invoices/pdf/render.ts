@@ -1,9 +1,10 @@
 /** Renders an issued invoice as an A4 PDF. The same invoice always gives the same bytes. */
-import { DateTime } from "luxon";
+import { toLocalDay } from "#shared/days";
 import { drawAddressWindow, splitAddress } from "#shared/documents/envelope";
 import { createPdf, drawPdf, type Pdf } from "#shared/documents/pdf";
 import { drawQr } from "#shared/documents/qr";
 import { formatCurrency } from "#shared/money";
+import { formatLocalDay } from "#shared/text/date-format";
 import { type PackedList, unpackList } from "#shared/workers/packed";
 import { formatInGroups } from "../../basics/reference.ts";
 import { computeOutstanding, type InvoiceDoc } from "../model.ts";
@@ -98,12 +99,7 @@ function draw(doc: Pdf, printInput: InvoicePrintInput): void {
   const words = invoiceWords(invoice.language);
   const { locale } = words;
   const formatDay = (time: Date | string): string =>
-    (typeof time === "string"
-      ? DateTime.fromISO(time)
-      : DateTime.fromJSDate(time, { zone: timeZone })
-    )
-      .setLocale(locale)
-      .toLocaleString(DateTime.DATE_MED);
+    formatLocalDay(typeof time === "string" ? time : toLocalDay(time, timeZone), locale);
   const formatAmount = (amount: number): string =>
     formatCurrency(locale, { amount, currency: invoice.currency }, "code");
   const context: DrawContext = {

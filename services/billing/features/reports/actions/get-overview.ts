@@ -1,5 +1,5 @@
-import { DateTime } from "luxon";
 import type { Db } from "mongodb";
+import { toLocalDate } from "#shared/days";
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { type Calendar, toLocalDay } from "../../../books/ledger/calendar.ts";
@@ -42,9 +42,10 @@ export const getOverview = implement(
     const calendar = await readCalendar(db, buildingId);
     const zone = calendar.timeZone;
     const formatMonth = (index: number): string =>
-      DateTime.fromJSDate(now, { zone })
-        .minus({ months: OVERVIEW_MONTHS - 1 - index })
-        .toFormat("yyyy-MM");
+      toLocalDate(now, zone)
+        .toPlainYearMonth()
+        .subtract({ months: OVERVIEW_MONTHS - 1 - index })
+        .toString();
     const draftRunIds = await invoices(db).distinct("runId", {
       buildingId,
       status: "draft",

@@ -1,0 +1,84 @@
+/** Tests days and local times where they are hard: at clock changes, at the ends of months, and with invalid input. */
+import { expect, it } from "@jest/globals";
+import { addDays, isValidDay, parseLocalTime, toTimestamp } from "#shared/days";
+import { endOfDayAfter } from "../../../services/billing/documents/basics/days.ts";
+import { computeQuotaWeek } from "../../../services/booking/model.ts";
+import { shiftToZone } from "../../../services/booking/resources/time-zone.ts";
+import { createMailTexts } from "../../../services/notifications/templates/mail/words.ts";
+
+it.each([
+  [
+    "a repeated time is its first occurrence",
+    "Europe/Berlin",
+    "2027-10-31",
+    "02:30",
+    "00:30",
+  ],
+  ["a skipped time moves past the gap", "Europe/Berlin", "2027-03-28", "02:30", "01:30"],
+
+  ["24:00 ends a day of 25 hours", "Europe/Berlin", "2027-10-31", "24:00", "23:00"],
+  [
+    "a day without midnight starts at 01:00",
+    "America/Santiago",
+    "2027-09-05",
+    "00:00",
+    "04:00",
+  ],
+  [
+    "a day with two midnights starts at the first",
+    "Atlantic/Azores",
+    "2027-10-31",
+    "00:00",
+    "00:00",
+  ],
+])("%s", (_, zone, day, time, utc) => {
+  expect(new Date(toTimestamp(day, zone, time))).toEqual(new Date(`${day}T${utc}Z`));
+});
+
+it("a payment term ends on its last day, also if the clocks skip that day's last hour", () => {
+  expect(endOfDayAfter(new Date("2025-03-28T23:45-02:00"), 1, "America/Nuuk")).toEqual(
+    new Date("2025-03-29T22:59:59.999-02:00"),
+  );
+});
+
+it("a booking in a repeated hour keeps its time when the new zone has the same clock", () => {
+  for (const offset of ["+02:00", "+01:00"]) {
+    const from = new Date(`2027-10-31T02:30${offset}`);
+    expect(shiftToZone({ from, to: from }, "Europe/Berlin", "Europe/Paris").from).toEqual(
+      from,
+    );
+  }
+});
+
+it("days and weeks are counted across the ends of months and years", () => {
+  expect([addDays("2028-02-28", 1), addDays("2027-01-01", -1)]).toEqual([
+    "2028-02-29",
+    "2026-12-31",
+  ]);
+  const { week } = computeQuotaWeek(
+    { timeZone: "Europe/Berlin" },
+    {},
+    new Date("2027-01-03T22:59Z"),
+  );
+  expect(week).toBe("2026-W53");
+});
+
+it("a day that does not exist is rejected, and not moved to another day", () => {
+  expect(["2028-02-29", "2027-02-29", "2027-13-01", ""].filter(isValidDay)).toEqual([
+    "2028-02-29",
+  ]);
+  expect(parseLocalTime("2027-04-31T10:00Z", "UTC")).toBeUndefined();
+});
+
+it.each([
+  ["en", "5 Sep 2027, 00:30"],
+  ["de", "5. September 2027, 00:30"],
+  ["uk", "5 вересня 2027, 00:30"],
+])(
+  "an e-mail in %s writes a time as %s, and leaves other text unchanged",
+  (language, expected) => {
+    const { formatTime } = createMailTexts(language);
+    expect(formatTime("2027-09-04T22:30:00.000Z", "Europe/Berlin")).toBe(expected);
+    expect(formatTime("closed", "Europe/Berlin")).toBe("closed");
+  },
+);
