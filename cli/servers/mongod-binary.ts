@@ -16,8 +16,8 @@ export const hasMongoData = (dbPath: string): boolean =>
   existsSync(join(dbPath, "WiredTiger"));
 
 /**
- * Returns the MongoDB release series (such as 8.0) that is recorded in the data folder. Returns undefined for a new
- * folder, and for data of Residents up to 1.1.0, which recorded no series.
+ * Returns the MongoDB release series (such as 8.0) that is recorded in the data folder. Returns undefined if none is
+ * recorded.
  */
 function readSeries(dbPath: string): string | undefined {
   const file = getSeriesPath(dbPath);
@@ -37,10 +37,13 @@ export function recordSeries(dbPath: string, version: string): void {
  * @param dbPath the data folder that mongod will open
  * @throws StartError if no suitable mongod can be found or downloaded
  */
-export async function findMongod(binDir: string, dbPath?: string): Promise<string> {
+export async function findMongod(
+  binDir: string,
+  dbPath?: string,
+  requestedSeries = readRequestedSeries(),
+): Promise<string> {
   const existingDataDir =
     dbPath !== undefined && hasMongoData(dbPath) ? dbPath : undefined;
-  const requestedSeries = readRequestedSeries();
   const series = requestedSeries ?? (existingDataDir && readSeries(existingDataDir));
   if (series)
     return (

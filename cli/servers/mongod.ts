@@ -47,6 +47,8 @@ export interface MongodOptions {
   port: number;
   /** Whether to enable MongoDB's test commands, such as `failCommand`, and to use a smaller cache. */
   forTests?: boolean;
+  /** The release series to run, such as `8.3`. By default, MONGODB_VERSION or the data decide. */
+  series?: string;
   requiresLogin?: boolean | undefined;
   /** Called when the server's process has started or exited. */
   onChange?: (() => void) | undefined;
@@ -72,12 +74,13 @@ export async function startMongod({
   binDir,
   port: preferredPort,
   forTests = false,
+  series,
   requiresLogin = false,
   onChange,
 }: MongodOptions): Promise<RunningServer> {
   const startedAt = performance.now();
   const dbPath = mongoFolder(dataDir);
-  const binary = await findMongod(binDir, dbPath);
+  const binary = await findMongod(binDir, dbPath, series);
   const version = await readMongodVersion(binary);
   mkdirSync(dbPath, { recursive: true });
   // The release series is recorded before mongod writes any data, so that an interrupted start can't leave data of an

@@ -18,6 +18,7 @@ import { ensureChromium } from "./chromium.ts";
 import { measureCosts } from "./costs.ts";
 import { runFaults } from "./faults.ts";
 import { type JestRun, runJest, selectsFiles } from "./jest.ts";
+import { runOnNewestMongo } from "./newest-mongodb.ts";
 import { printSummary, type TestResult } from "./results.ts";
 import { withTestServers } from "./servers.ts";
 import {
@@ -120,7 +121,7 @@ function runSelection(
 
 async function runSuite(
   servers: TestServersFile,
-  { files, checks, faults }: TestPlan,
+  { files, checks, faults, newestMongo }: TestPlan,
 ): Promise<TestResult[]> {
   const nonSystemFiles = files.filter((file) => !isSystemTest(file));
   const firstResults = await Promise.all([
@@ -131,5 +132,7 @@ async function runSuite(
     runJest({ servers, workers: SYSTEM_WORKERS, files: files.filter(isSystemTest) }),
     ...(faults ? [runFaults()] : []),
   ]);
-  return [...firstResults, ...secondResults];
+  const results = [...firstResults, ...secondResults];
+  if (newestMongo) results.push(await runOnNewestMongo({ servers, workers: WORKERS }));
+  return results;
 }

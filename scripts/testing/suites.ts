@@ -93,6 +93,8 @@ export interface Suite {
   checks?: true;
   /** Whether the suite also runs the short fault scenarios, which kill processes under load. */
   faults?: true;
+  /** Whether the suite also runs the library's tests on the newest MongoDB. */
+  newestMongo?: true;
 }
 
 /** The suite that `npm test` runs: tier 1, the linter and the type checks. */
@@ -102,11 +104,12 @@ export const QUICK_SUITE: Suite = {
   checks: true,
 };
 
-/** The suites of the commands `test:extended`, `test:system` and `test:all`, by the flag that each command passes. */
+/** The other suites, by their flags. The commands `test:extended`, `test:system` and `test:all` pass the first three. */
 export const SUITES: ReadonlyMap<string, Suite> = new Map([
   ["--extended", { includes: (file) => findTier(file) === 2, faults: true }],
   ["--system", { includes: isSystemTest, faults: true }],
-  ["--all", { includes: () => true, checks: true, faults: true }],
+  ["--all", { includes: () => true, checks: true, faults: true, newestMongo: true }],
+  ["--newest-mongodb", { includes: () => false, newestMongo: true }],
 ]);
 
 /** The test files that one run executes, and whether it also runs the lint and type checks and the fault scenarios. */
@@ -114,6 +117,7 @@ export interface TestPlan {
   files: string[];
   checks: boolean;
   faults: boolean;
+  newestMongo: boolean;
 }
 
 /**
@@ -139,5 +143,6 @@ export function planTestRun(suite: Suite, shard = "1/1"): TestPlan {
       .filter((_, index) => index % fileShards === shardNumber - 1),
     checks: suite.checks === true && shardNumber === 1,
     faults: suite.faults === true && shardNumber === shardCount,
+    newestMongo: suite.newestMongo === true && shardNumber === shardCount,
   };
 }

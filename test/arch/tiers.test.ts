@@ -102,6 +102,7 @@ it("a run without --shard includes the whole suite", () => {
     files: listTestFiles(),
     checks: true,
     faults: true,
+    newestMongo: true,
   });
 });
 
