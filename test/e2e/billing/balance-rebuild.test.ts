@@ -15,7 +15,9 @@ import {
 import { openProduct } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const { broker, rest, admin } = await setUp((defer) => openProduct(defer));
+const { broker, rest, admin } = await setUp((defer) =>
+  openProduct(defer, {}, { services: ["billing"] }),
+);
 
 it("a balance rebuild corrects every building, and a repeat with the same Idempotency-Key gets the complete response", async () => {
   const store = broker.backbone.store("billing", {});

@@ -136,7 +136,10 @@ describe("booking deadlines", () => {
     const held = await booked(ann, sauna, span(inHours(3)));
     await broker.stop();
     await clock.advance(20 * MINUTE);
-    const restarted = await startProduct(world, { clock });
+    const restarted = await startProduct(world, {
+      clock,
+      services: ["analytics", "billing", "booking", "tickets"],
+    });
     // The fixture's helpers hold this client, so it follows the product to its new port.
     Object.assign(rest, { url: restarted.rest.url });
     await signIn();

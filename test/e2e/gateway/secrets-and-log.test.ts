@@ -9,9 +9,13 @@ import { openProduct } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { world, rest, admin, broker, clock, ann } = await setUp(async (defer) => {
-  const product = await openProduct(defer, {
-    SECRETS_KEY: randomBytes(32).toString("base64"),
-  });
+  const product = await openProduct(
+    defer,
+    {
+      SECRETS_KEY: randomBytes(32).toString("base64"),
+    },
+    { services: ["ops"] },
+  );
   return { ...product, ann: await product.rest.newPerson(product.admin, "Ann") };
 });
 const iamDb = world.client.db(`${world.env.DB_PREFIX}_iam`);

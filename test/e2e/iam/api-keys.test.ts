@@ -18,7 +18,11 @@ const SAMPLE_TICKET = { category: "other", title: "Tap", description: "It drips.
 /** The key's owner manages the building Lime, lives in Oak, and has an unverified claim to a flat in Elm. */
 const { clock, world, rest, admin, buildingId, unitId, manager, oak, elm, made } =
   await setUp(async (defer) => {
-    const house = await openHouse(defer);
+    const house = await openHouse(
+      defer,
+      {},
+      { services: ["billing", "booking", "community", "integrations", "tickets"] },
+    );
     const { rest, admin, manager } = house;
     const [oak, elm] = await Promise.all([
       rest.newBuilding(admin, "Oak"),

@@ -16,7 +16,9 @@ const { house, rest, receiver } = await setUp(async (defer) => {
   defer(() => receiver.stop());
   const world = await createProductWorld({ WEBHOOKS_TO_PRIVATE_NETWORKS: true });
   defer(() => world.dispose());
-  const { rest } = await startProduct(world);
+  const { rest } = await startProduct(world, {
+    services: ["integrations", "ops", "stream", "tickets"],
+  });
   const house = await seedMatrixFixture(rest, await rest.admin());
   return { house, rest, receiver };
 });

@@ -15,7 +15,9 @@ const { smtp, receiver, world, broker, rest, admin, buildingId, unitId } = await
     defer(() => smtp.close());
     defer(() => receiver.stop());
     const settings = { SMTP_URL: smtp.url, WEBHOOKS_TO_PRIVATE_NETWORKS: true };
-    const product = await openProduct(defer, settings);
+    const product = await openProduct(defer, settings, {
+      services: ["integrations", "ops", "tickets"],
+    });
     const { rest, admin } = product;
     const create = async (path: string, body: object): Promise<string> =>
       (await rest.ok(201, rest.as(admin).post(path, body))).body.id;

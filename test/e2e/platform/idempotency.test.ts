@@ -7,7 +7,11 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { world, rest, admin, manager, resident, buildingId, unitId } = await setUp(
   async (defer) => {
-    const { world, rest, admin } = await openProduct(defer);
+    const { world, rest, admin } = await openProduct(
+      defer,
+      {},
+      { services: ["ai", "booking", "community", "search", "tickets"] },
+    );
     const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Oak");
     const resident = await rest.newPerson(admin, "Rita");
     await rest.moveIn(resident, manager, unitId);

@@ -14,7 +14,7 @@ const { rest, admin, manager, buildingId, sam, tom, stored } = await setUp(
     defer(() => world.dispose());
     const stored = (service: string, name: string) =>
       world.client.db(`${world.env.DB_PREFIX}_${service}`).collection<Stored>(name);
-    const first = await startProduct(world);
+    const first = await startProduct(world, { services: ["community"] });
     const admin = await first.rest.admin();
     const { buildingId, manager } = await first.rest.newBuilding(admin, "Lime");
     const sam = await first.rest.newPerson(admin, "Sam");
@@ -71,7 +71,7 @@ const { rest, admin, manager, buildingId, sam, tom, stored } = await setUp(
     for (const service of ["iam", "community", "notifications"])
       await stored(service, "migrations").deleteMany({});
 
-    const { rest } = await startProduct(world);
+    const { rest } = await startProduct(world, { services: ["community"] });
     return { rest, admin, manager, buildingId, sam, tom, stored };
   },
 );

@@ -11,7 +11,11 @@ const RENAME_DEADLINE_MS = 2_000;
 
 const { broker, rest, manager, resident, buildingId, unitId, ticketId, booking, post } =
   await setUp(async (defer) => {
-    const { broker, rest, admin, buildingId, unitId, manager } = await openHouse(defer);
+    const { broker, rest, admin, buildingId, unitId, manager } = await openHouse(
+      defer,
+      {},
+      { services: ["booking", "community", "tickets"] },
+    );
     const resident = await rest.newPerson(admin, "Ann");
     await rest.moveIn(resident, manager, unitId);
     const sent = { unitId, category: "other", title: "A tap", description: "It drips." };
