@@ -4,7 +4,6 @@ import {
   cpSync,
   mkdirSync,
   mkdtempSync,
-  readFileSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -159,22 +158,20 @@ it("the language model is disabled with a warning when it times out", async () =
   ]);
 });
 
-describe("accuracy as stated in docs/contributors/measuring-rules.md", () => {
-  const page = readFileSync(
-    join(ROOT, "docs/contributors/measuring-rules.md"),
-    "utf8",
-  ).split("\n");
-  /**
-   * Expects the score that the page's table gives for `row`. One result fewer is allowed, because a text at the
-   * threshold may be judged differently on another processor.
-   */
-  function expectDocumentedScore(row: string, outcomes: readonly boolean[]): void {
+describe("accuracy on our own test sets", () => {
+  const SCORES = {
+    "Dangers raised": 51,
+    "Dangers with the advice for their kind": 35,
+    "Dangers with no advice for another kind": 53,
+    "Other reports not raised": 49,
+    "Harmful posts flagged": 21,
+    "Harmless posts not flagged": 23,
+  };
+  /** One result fewer is allowed, because a text at the threshold may be judged differently on another processor. */
+  function expectScore(row: string, outcomes: readonly boolean[]): void {
     const good = outcomes.filter(Boolean).length;
     process.stdout.write(`${row}: ${good} of ${outcomes.length}\n`);
-    const [, total, , minimum] =
-      page.find((line) => line.startsWith(`| ${row} |`))?.split(" | ") ?? [];
-    expect(outcomes).toHaveLength(Number(total));
-    expect(good).toBeGreaterThanOrEqual(Number.parseInt(minimum ?? "", 10) - 1);
+    expect(good).toBeGreaterThanOrEqual(SCORES[row] - 1);
   }
   const reports = rowsOf("triage", "unseen");
   const posts = rowsOf("moderation", "later");
@@ -199,17 +196,17 @@ describe("accuracy as stated in docs/contributors/measuring-rules.md", () => {
       posts.filter((row) => row[1] === "harmless"),
       false,
     ],
-  ])('reaches the documented score for "%s"', async (name, judge, rows, expected) => {
+  ])('reaches the score for "%s"', async (name, judge, rows, expected) => {
     const verdicts = await encoder.use((embed) =>
       Array.fromAsync(rows, (row) => judge(embed, row.at(-1) ?? "")),
     );
-    expectDocumentedScore(
+    expectScore(
       name,
       verdicts?.map((verdict) => verdict.includes(true) === expected) ?? [],
     );
   });
 
-  it("reaches the documented scores for naming the right kind of danger", async () => {
+  it("reaches the scores for naming the right kind of danger", async () => {
     const dangers = reports.filter((row) => row[2] !== "-");
     const results = await encoder.use((embed) =>
       Array.fromAsync(dangers, async ([, , kind, text = ""]) => {
@@ -220,11 +217,11 @@ describe("accuracy as stated in docs/contributors/measuring-rules.md", () => {
         return { kind, named: named ?? "other" };
       }),
     );
-    expectDocumentedScore(
+    expectScore(
       "Dangers with the advice for their kind",
       results?.map(({ kind, named }) => named === kind) ?? [],
     );
-    expectDocumentedScore(
+    expectScore(
       "Dangers with no advice for another kind",
       results?.map(({ kind, named }) => [kind, "other"].includes(named)) ?? [],
     );

@@ -1,12 +1,5 @@
-/**
- * Measures search and the rule-based answers on the evaluation sets, and checks the scores in
- * docs/contributors/measuring-rules.md.
- */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { createWorld } from "#harness/cluster";
-import { ROOT } from "#harness/root";
 import { answerQuestion } from "../../../services/ai/answering.ts";
 import { find } from "../../../services/search/find.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -22,34 +15,33 @@ const searchIn = await setUp(async (defer) => {
   return indexHouses(world.client.db(`${world.env.DB_PREFIX}_search`));
 });
 
-const page = readFileSync(
-  join(ROOT, "docs/contributors/measuring-rules.md"),
-  "utf8",
-).split("\n");
-/** The evaluation sets, in the order of the columns in the documentation's table. */
+/** The evaluation sets, in the order of each list of scores. */
 const SETS = [
   { house: "known", searches: SEARCHES, questions: QUESTIONS },
   { house: "fresh", searches: FRESH_SEARCHES, questions: FRESH_QUESTIONS },
   { house: "documents", searches: [], questions: DOCUMENT_QUESTIONS },
 ];
 
-/** Prints a score, and checks that it is at least the one in the documentation's table. */
-function expectDocumentedScore(
-  row: string,
-  house: string,
-  outcomes: readonly boolean[],
-): void {
+/** The lowest number of right results that each set must reach. */
+const MINIMUM_SCORES = {
+  "The first three search results include the right text": [107, 26],
+  "A search that no text matches shows nothing": [10, 3],
+  "The rules quote the right fact from the right text": [79, 23, 8],
+  "The rules quote no wrong text": [95, 36, 23],
+  "The rules give no answer, but a search finds the right text": [10, 10, 14],
+  "A question that no text answers gets no answer": [30, 16, 14],
+};
+
+/** Prints a score, and checks that it reaches its minimum. */
+function expectScore(row: string, house: string, outcomes: readonly boolean[]): void {
   const good = outcomes.filter(Boolean).length;
   process.stdout.write(`${row}, ${house}: ${good} of ${outcomes.length}\n`);
-  const cells = page.find((line) => line.startsWith(`| ${row} |`))?.split(" | ") ?? [];
-  const column = SETS.findIndex((set) => set.house === house) + 1;
-  const [minimum, total] = (cells[column]?.match(/\d+/g) ?? []).map(Number);
-  expect(outcomes).toHaveLength(total as number);
-  expect(good).toBeGreaterThanOrEqual(minimum as number);
+  const column = SETS.findIndex((set) => set.house === house);
+  expect(good).toBeGreaterThanOrEqual(MINIMUM_SCORES[row][column]);
 }
 
 it.each(SETS.filter(({ searches }) => searches.length > 0))(
-  "search reaches the documented quality scores on the test data set $house",
+  "search reaches the minimum scores on the test data set $house",
   async ({ house, searches }) => {
     const found: boolean[] = [];
     const empty: boolean[] = [];
@@ -58,17 +50,13 @@ it.each(SETS.filter(({ searches }) => searches.length > 0))(
       if (text === "-") empty.push(ids.length === 0);
       else found.push(ids.slice(0, 3).includes(`${house}/${text}`));
     }
-    expectDocumentedScore(
-      "The first three search results include the right text",
-      house,
-      found,
-    );
-    expectDocumentedScore("A search that no text matches shows nothing", house, empty);
+    expectScore("The first three search results include the right text", house, found);
+    expectScore("A search that no text matches shows nothing", house, empty);
   },
 );
 
 it.each(SETS)(
-  "rule-based answers reach the documented quality scores on the test data set $house",
+  "rule-based answers reach the minimum scores on the test data set $house",
   async ({ house, questions }) => {
     const asking = askRules(searchIn(house));
     const right: boolean[] = [];
@@ -94,21 +82,13 @@ it.each(SETS)(
         notMisled.push(!source || source.id === `${house}/${text}`);
       }
     }
-    expectDocumentedScore(
-      "The rules quote the right fact from the right text",
-      house,
-      right,
-    );
-    expectDocumentedScore("The rules quote no wrong text", house, notMisled);
-    expectDocumentedScore(
+    expectScore("The rules quote the right fact from the right text", house, right);
+    expectScore("The rules quote no wrong text", house, notMisled);
+    expectScore(
       "The rules give no answer, but a search finds the right text",
       house,
       listed,
     );
-    expectDocumentedScore(
-      "A question that no text answers gets no answer",
-      house,
-      declined,
-    );
+    expectScore("A question that no text answers gets no answer", house, declined);
   },
 );

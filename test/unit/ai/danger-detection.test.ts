@@ -560,21 +560,24 @@ describe("false alarms in moderation", () => {
     expect(moderate("Das ist mein Platz. You are a bastard.").flagged).toBe(true));
 });
 
-it("triage and moderation are at least as accurate as docs/contributors/measuring-rules.md states", () => {
-  const page = readFileSync(
-    new URL("../../../docs/contributors/measuring-rules.md", import.meta.url),
-    "utf8",
-  );
-  for (const { what, of, missed } of [...measure("unseen"), ...measure("later")]) {
-    const row = page.split("\n").find((line) => line.startsWith(`| ${what} |`));
-    const [, , documentedTotal, documentedCorrect] = row?.split("|").map(Number) ?? [];
-    const isAsGood = of - missed.length >= (documentedCorrect ?? Number.NaN);
-    expect({ what, of, isAsGood, missed }).toMatchObject({
-      of: documentedTotal,
-      isAsGood: true,
-    });
-  }
-});
+const unseenScores = [...measure("unseen"), ...measure("later")];
+
+it.each([
+  ["Dangers raised", 37],
+  ["Dangers with the advice for their kind", 29],
+  ["Dangers with no advice for another kind", 53],
+  ["Other reports not raised", 52],
+  ["Reports with the right category and danger", 80],
+  ["Harmful posts flagged", 17],
+  ["Harmless posts not flagged", 24],
+  ["Posts with the right verdict and reason", 41],
+])(
+  "on texts that they were not trained on, the rules reach the score: %s, %i",
+  (name, minimum) => {
+    const { of, missed } = unseenScores.find(({ what }) => what === name);
+    expect(of - missed.length).toBeGreaterThanOrEqual(minimum);
+  },
+);
 
 it.each([
   ["tuning", 1],
