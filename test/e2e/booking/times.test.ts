@@ -136,10 +136,7 @@ describe("booking deadlines", () => {
     const held = await booked(ann, sauna, span(inHours(3)));
     await broker.stop();
     await clock.advance(20 * MINUTE);
-    const restarted = await startProduct(world, {
-      clock,
-      services: ["analytics", "billing", "booking", "tickets"],
-    });
+    const restarted = await startProduct(world, { clock });
     // The fixture's helpers hold this client, so it follows the product to its new port.
     Object.assign(rest, { url: restarted.rest.url });
     await signIn();
