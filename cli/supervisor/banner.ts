@@ -1,5 +1,6 @@
 /** Prints the addresses and accounts of a start that has become ready. */
 import { join } from "node:path";
+import { getServerUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
 import { commandLine } from "../installation/command-line.ts";
 import { IS_BUILT } from "../installation/folders.ts";
@@ -11,7 +12,9 @@ interface Banner {
   env: Env;
   servers: Pick<Servers, "mongoUrl" | "managementUrl">;
   adminPassword: string;
-  extraRows: string[][];
+  sandbox?: { url: string } | undefined;
+  /** The demo's accounts. */
+  accounts: string[][];
   startedAt: number;
 }
 
@@ -20,13 +23,16 @@ export const toAddress = (url: string): string =>
   url.replace(/\/\/[^/]*@/, "//").replace(/\/?(\?.*)?$/, "");
 
 export function printBanner({
-  url,
+  url: localUrl,
   env,
   servers: { mongoUrl, managementUrl },
   adminPassword,
-  extraRows,
+  sandbox,
+  accounts,
   startedAt,
 }: Banner): void {
+  console.log(`ready ${localUrl}`);
+  const url = env.PUBLIC_URL ? getServerUrl(env) : localUrl;
   const adminRows =
     env.NODE_ENV === "production"
       ? []
@@ -42,7 +48,8 @@ export function printBanner({
     ...(managementUrl ? [["RabbitMQ", toAddress(managementUrl)]] : []),
     ["server logins", `in the URLs in ${join(env.DATA_DIR, "run.json")}`],
     ...adminRows,
-    ...extraRows,
+    ...(sandbox ? [["test payments", sandbox.url]] : []),
+    ...accounts,
   ];
   for (const [name = "", value] of rows) console.log(`  ${name.padEnd(15)} ${value}`);
   if (IS_BUILT && env.NODE_ENV === "development")
