@@ -2,6 +2,7 @@
  * Commits the work of several callers in as few transactions as possible. If a shared transaction fails, it is split,
  * so that no caller fails because of another caller's work.
  */
+import { setImmediate as nextTurn } from "node:timers/promises";
 import type { MongoClient } from "mongodb";
 import { abortOrphanedTransactions } from "../../base/mongo/orphans.ts";
 import { affectsAllOperations, isWriteConflict } from "../../base/util/errors/failure.ts";
@@ -24,6 +25,8 @@ export interface CommitQueueOptions<T, R> {
   commit(items: readonly T[], conflictRetryMs: number): Promise<readonly R[]>;
   /** Returns how long the oldest item must have waited before the next transaction starts. */
   waitMs(waitingItems: readonly T[], runningGroups: readonly (readonly T[])[]): number;
+  /** Returns whether the items first wait for the end of the event loop's turn, in which more may arrive. */
+  waitsForTurn?(waitingItems: readonly T[]): boolean;
   /** The maximum number of items in one transaction. */
   readonly maxItems: number;
   /**
@@ -55,6 +58,7 @@ export class CommitQueue<T extends QueueItem, R> {
   readonly #waitingItems: (T & Caller<R>)[] = [];
   #runningGroups: readonly T[][] = [];
   #timer: NodeJS.Timeout | undefined;
+  #turnEnd: Promise<void> | undefined;
 
   constructor(options: CommitQueueOptions<T, R>) {
     this.#options = options;
@@ -68,7 +72,8 @@ export class CommitQueue<T extends QueueItem, R> {
     const { promise, resolve, reject } = Promise.withResolvers<R>();
     const waitingItem = { ...item, enqueuedAt: performance.now(), resolve, reject };
     this.#waitingItems.push(waitingItem);
-    this.#startIfDue();
+    if (this.#options.waitsForTurn?.(this.#waitingItems)) this.#startAfterTurn();
+    else this.#startIfDue();
     if (!item.deadline || this.#waitingItems.at(-1) !== waitingItem) return promise;
     // The timer tells the caller while it is still waiting, even if the running transaction hangs. It has a small
     // margin, because Node's timers may fire a millisecond early.
@@ -78,6 +83,13 @@ export class CommitQueue<T extends QueueItem, R> {
       if (index >= 0 && rejectIfLate(waitingItem)) this.#waitingItems.splice(index, 1);
     }, delayMs);
     return promise.finally(() => clearTimeout(timer));
+  }
+
+  #startAfterTurn(): void {
+    this.#turnEnd ??= nextTurn().then(() => {
+      this.#turnEnd = undefined;
+      this.#startIfDue();
+    });
   }
 
   #startIfDue(): void {
@@ -100,6 +112,8 @@ export class CommitQueue<T extends QueueItem, R> {
     items.push(...this.#waitingItems.splice(0, maxItems));
     this.#waitingItems.unshift(...(await commitTogether(items, this.#options)));
     releaseSlot?.();
+    // The freed callers often come back in this turn, and can then join the items that are waiting.
+    await nextTurn();
     this.#runningGroups = this.#runningGroups.filter((group) => group !== items);
     this.#startIfDue();
   }

@@ -1,7 +1,7 @@
 /**
  * Combines write-only transactions, which have buffered their writes and have read nothing, into shared commits. That
  * has the same effect as committing them one after the other. Under load, they then share the write command, the commit
- * and the wait for the disk. Without load, each commits immediately.
+ * and the wait for the disk. Without load, each commits at the end of the event loop's turn.
  */
 import type { MongoClient } from "mongodb";
 import {
@@ -13,7 +13,7 @@ import { formatId } from "../../base/util/values/ids.ts";
 import { type CallDeadline, throwIfLate } from "../call-deadline.ts";
 import { CommitQueue, type QueueItem } from "./commit-queue.ts";
 
-/** While fewer commits than this are running, the next commit starts immediately. */
+/** While fewer commits than this are running, the next commit waits for no other. */
 const TARGET_CONCURRENCY = 2;
 /**
  * Even if `TARGET_CONCURRENCY` commits are running, another one starts once this many writes are waiting, or after
@@ -46,6 +46,7 @@ export function createWriteOnlyCommits(client: MongoClient): WriteOnlyCommits {
   const queue = new CommitQueue<WriteOnlyTransaction, void>({
     client,
     waitMs: computeWaitMs,
+    waitsForTurn: (transactions) => countWrites(transactions) < FULL_BATCH_SIZE,
     maxItems: Number.POSITIVE_INFINITY,
     splitAfterMs: 100,
     deadlineMs: RETRY_DEADLINE_MS,
@@ -70,14 +71,14 @@ export function createWriteOnlyCommits(client: MongoClient): WriteOnlyCommits {
     });
 }
 
+const countWrites = (transactions: readonly WriteOnlyTransaction[]): number =>
+  transactions.reduce((sum, { size }) => sum + size, 0);
+
 function computeWaitMs(
   waitingTransactions: readonly WriteOnlyTransaction[],
   runningCommits: readonly (readonly WriteOnlyTransaction[])[],
 ): number {
-  const size = waitingTransactions.reduce(
-    (sum, transaction) => sum + transaction.size,
-    0,
-  );
+  const size = countWrites(waitingTransactions);
   const waitingTargets = new Set(waitingTransactions.flatMap(({ targets }) => targets));
   const hasSameTarget = ({ targets }: WriteOnlyTransaction): boolean =>
     targets.some((target) => waitingTargets.has(target));
