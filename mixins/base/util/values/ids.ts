@@ -1,10 +1,24 @@
+import { randomFillSync, randomInt } from "node:crypto";
 import { v7 } from "uuid";
+
+/** Random bytes are fetched for many ids at once, because each fetch costs much more than its bytes. */
+const randomPool = new Uint8Array(16 * 256);
+let [poolOffset, msecs, seq] = [0, 0, 0];
 
 /**
  * Creates a UUIDv7, which sorts by its time of creation. The library uses it for event ids and for the ids of
  * documents.
  */
-export const newId = (): string => v7();
+export function newId(): string {
+  const now = Date.now();
+  // The counter keeps the ids in order within a millisecond, and if the clock is set back.
+  if (now > msecs) [msecs, seq] = [now, randomInt(2 ** 31)];
+  else seq++;
+  if (poolOffset === 0) randomFillSync(randomPool);
+  const random = randomPool.subarray(poolOffset, poolOffset + 16);
+  poolOffset = (poolOffset + 16) % randomPool.length;
+  return v7({ msecs, seq, random });
+}
 
 /** The source of a regular expression that matches a UUID in lower case. */
 export const UUID = "[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}";
