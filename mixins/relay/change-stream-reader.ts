@@ -25,7 +25,10 @@ import {
 import type { BarrierRow } from "./sweep.ts";
 import { LONGEST_TRANSACTION_MS } from "./sweep-range.ts";
 
-export type InsertEvent = ChangeStreamInsertDocument<OutboxRow & Partial<BarrierRow>>;
+export type InsertEvent = Pick<
+  ChangeStreamInsertDocument<OutboxRow & Partial<BarrierRow>>,
+  "_id" | "ns" | "clusterTime" | "fullDocument"
+>;
 
 export interface ChangeStreamReaderOptions {
   client: MongoClient;
@@ -83,6 +86,8 @@ export const isFromBackup = ({ clusterTime, fullDocument: row }: InsertEvent): b
  */
 export const buildStreamPipeline = (version: string): Document[] => [
   { $match: OUTBOX_ROW_FILTER },
+  // The other fields, such as the id of the inserting session, would only have to be parsed.
+  { $project: { ns: 1, clusterTime: 1, fullDocument: 1 } },
   ...(Number.parseInt(version, 10) >= 7 ? [{ $changeStreamSplitLargeEvent: {} }] : []),
 ];
 /** Limits the change events that are buffered ahead of the publisher to about one batch of the stream. */

@@ -59,11 +59,11 @@ describe("change stream position", () => {
 
 describe("change stream pipeline", () => {
   it("splits large events on servers that support it", () => {
-    expect(buildStreamPipeline("6.0.5")).toHaveLength(1);
+    expect(buildStreamPipeline("6.0.5")).toHaveLength(2);
     expect(buildStreamPipeline("7.0.32").at(-1)).toEqual({
       $changeStreamSplitLargeEvent: {},
     });
-    expect(buildStreamPipeline("8.0.21")).toHaveLength(2);
+    expect(buildStreamPipeline("8.0.21")).toHaveLength(3);
   });
 
   it("does not treat a fragment of a split event as an outbox row", () => {
