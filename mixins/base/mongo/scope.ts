@@ -25,7 +25,7 @@ export interface Scope {
 
 const EMPTY_SCOPE: Scope = {};
 const storage = new AsyncLocalStorage<Scope>();
-const callContexts = new WeakSet<Context>();
+const callContexts = createHiddenField<Context, true>();
 const runs = createHiddenField<object, CallbackRun>();
 
 export const getScope = (): Scope => storage.getStore() ?? EMPTY_SCOPE;
@@ -43,7 +43,7 @@ export const leaveScope = <R>(work: () => R): R =>
 /** Runs a Moleculer action or event listener in a new scope, outside any transaction of its caller. */
 export function enterCall<R>(ctx: Context, next: (ctx: Context) => R): R {
   const { run, caller } = getScope();
-  callContexts.add(ctx);
+  callContexts.set(ctx, true);
   return storage.run({ ctx, caller: run ?? caller }, next, ctx);
 }
 
@@ -51,7 +51,7 @@ export function enterCall<R>(ctx: Context, next: (ctx: Context) => R): R {
  * Whether Moleculer has passed this context to an action or listener. It is false for a context that the application
  * has created itself.
  */
-export const isCallContext = (ctx: Context): boolean => callContexts.has(ctx);
+export const isCallContext = (ctx: Context): boolean => callContexts.get(ctx) === true;
 
 /** Links a session or a `tx` object to the execution of a transaction's callback (`run`) that uses it, for `findRun`. */
 export const registerRun = (handle: object, run: CallbackRun): void =>
@@ -64,9 +64,7 @@ export const registerRun = (handle: object, run: CallbackRun): void =>
 export function findRun(handle: unknown): CallbackRun | undefined {
   const { run } = getScope();
   // The callback that is executing now is preferred, because several callbacks may share one session.
-  const isCurrent =
-    handle && (run?.attempt.session === handle || run?.attempt.waitingSession === handle);
-  return isCurrent ? run : runs.get(handle);
+  return handle && run?.attempt.hasSession(handle) ? run : runs.get(handle);
 }
 
 /**

@@ -61,23 +61,28 @@ export class SessionCollection<T extends Document> {
   readonly #collection: Collection<T>;
   readonly #isShared: boolean;
   readonly #run: CallbackRun | undefined;
-  /** Returns an operation's options with the transaction's session added. */
-  readonly #withSession: <O extends object>(options?: O) => O;
+  readonly #session: ClientSession | undefined;
   /**
    * Binds a collection to a transaction's session.
+   * @param session undefined for the session of `run`
    * @param isShared whether the callbacks of several callers share the transaction. If it fails, they are retried
    * separately
    */
   constructor(
     collection: Collection<T>,
-    session: ClientSession,
+    session: ClientSession | undefined,
     isShared = false,
     run = findRun(session),
   ) {
     this.#collection = guardCollection(collection);
     this.#run = run;
-    this.#withSession = (options) => ({ ...options, session, [RUN]: run }) as never;
+    this.#session = session;
     this.#isShared = isShared;
+  }
+
+  #withSession<O extends object>(options?: O): O {
+    const session = this.#session ?? this.#run?.attempt.session;
+    return { ...options, session, [RUN]: this.#run } as O;
   }
 
   /**

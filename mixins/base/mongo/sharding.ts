@@ -54,10 +54,10 @@ export function recordNamespaces(
  */
 export async function createMissingCollections(
   client: MongoClient,
-  session: ClientSession,
+  session: ClientSession | undefined,
   error: unknown,
 ): Promise<boolean> {
-  const usedNamespaces = namespacesBySession.get(session);
+  const usedNamespaces = session && namespacesBySession.get(session);
   if (!usedNamespaces || getField(error, "code") !== NOT_SUPPORTED_IN_TRANSACTION)
     return false;
   for (const namespace of usedNamespaces) {

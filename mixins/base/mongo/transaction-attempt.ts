@@ -31,7 +31,6 @@ export interface AttemptMode {
 
 export class TransactionAttempt {
   readonly client: MongoClient;
-  readonly session: ClientSession;
   readonly mode: AttemptMode;
   readonly writes = new WriteBuffer();
   readonly queue = new OperationQueue(this.writes);
@@ -69,12 +68,24 @@ export class TransactionAttempt {
    */
   preloaded: PreloadCache | undefined;
   readonly #sessionCommands: Promise<void>[] = [];
+  readonly #startSession: () => ClientSession;
+  /** It stays undefined in an attempt that only hands its writes over to a shared commit. */
+  startedSession: ClientSession | undefined;
 
-  constructor(client: MongoClient, session: ClientSession, mode: AttemptMode) {
+  constructor(client: MongoClient, mode: AttemptMode, startSession: () => ClientSession) {
     this.client = client;
-    this.session = session;
+    this.#startSession = startSession;
     this.mode = mode;
     this.writes.mayDefer = mode.mayDefer;
+  }
+
+  get session(): ClientSession {
+    this.startedSession ??= this.#startSession();
+    return this.startedSession;
+  }
+
+  hasSession(handle: unknown): boolean {
+    return handle === this.startedSession || handle === this.waitingSession;
   }
 
   /** Moves the buffered writes into the operation queue, without waiting until they are sent. */

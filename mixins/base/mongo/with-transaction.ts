@@ -31,7 +31,7 @@ export const RETRY_DEADLINE_MS = 5_000;
  */
 const ORPHAN_CHECK_AFTER_MS = 100;
 
-type Work<R> = (session: ClientSession, run: CallbackRun) => Promise<R>;
+type Work<R> = (run: CallbackRun) => Promise<R>;
 
 export interface RunOptions {
   /** How long the transaction is retried after transient errors, in milliseconds. Default: 5,000. */
@@ -72,10 +72,17 @@ export interface RunOptions {
  * @throws CommitUnknownError if the commit's outcome is unknown. After any other error, nothing was committed, unless
  * `work` itself has committed through the session
  */
-export async function withTransaction<R>(
+export const withTransaction = <R>(
+  client: MongoClient,
+  work: (session: ClientSession, run: CallbackRun) => Promise<R>,
+  options: RunOptions = {},
+): Promise<R> => runTransaction(client, (run) => work(run.attempt.session, run), options);
+
+/** Like `withTransaction`, but starts a session only if `work` or its commit needs one. */
+export async function runTransaction<R>(
   client: MongoClient,
   work: Work<R>,
-  options: RunOptions = {},
+  options: RunOptions,
 ): Promise<R> {
   const { signal, isStrict, runsOnce = false } = options;
   if (isStrict) return runTwice(client, work, { ...options, isStrict: false });
@@ -90,11 +97,14 @@ export async function withTransaction<R>(
   let mayCreateCollections = true;
   for (let tries = 1; ; tries++) {
     signal?.throwIfAborted();
-    const session = startSession(client, lastOperationTime);
-    const attempt = new TransactionAttempt(client, session, mode);
+    const attempt = new TransactionAttempt(client, mode, () =>
+      startSession(run, lastOperationTime),
+    );
+    const run: CallbackRun = new CallbackRun(attempt);
     try {
-      return await runAttempt(attempt, work, options);
+      return await runAttempt(run, work, options);
     } catch (error) {
+      const session = attempt.startedSession;
       if (mustRepeatAtOnce(attempt, error)) {
         mode = { mayDefer: false, hasOneLine: mode.hasOneLine || attempt.hasDeadlock };
         continue;
@@ -110,7 +120,7 @@ export async function withTransaction<R>(
       const elapsedMs = performance.now() - startedAt;
       if (!mayRetry(error, elapsedMs, options))
         return rethrowFromBackbone(detectSelfConflict(error, attempt));
-      lastOperationTime = session.operationTime;
+      lastOperationTime = session?.operationTime;
       await prepareRetry(client, error, tries, elapsedMs);
     }
   }
@@ -122,17 +132,14 @@ function runTwice<R>(
   work: Work<R>,
   options: RunOptions,
 ): Promise<R> {
-  const withoutCommit = async (
-    session: ClientSession,
-    run: CallbackRun,
-  ): Promise<never> => {
+  const withoutCommit = async (run: CallbackRun): Promise<never> => {
     run.attempt.isRehearsal = true;
-    await run.end(await work(session, run));
+    await run.end(await work(run));
     throw new RunRepeated();
   };
-  return withTransaction(client, withoutCommit, options).catch((error: unknown) =>
+  return runTransaction(client, withoutCommit, options).catch((error: unknown) =>
     error instanceof RunRepeated
-      ? withTransaction(client, work, options)
+      ? runTransaction(client, work, options)
       : Promise.reject(error),
   );
 }
@@ -163,16 +170,20 @@ const detectSelfConflict = (error: unknown, attempt: TransactionAttempt): unknow
     : error;
 
 /**
- * Starts a session for a new attempt.
+ * Starts the session of a new attempt, and its transaction.
  * @param lastOperationTime the previous attempt's time, so that the new snapshot includes the write that caused its
  * conflict
  */
 function startSession(
-  client: MongoClient,
+  run: CallbackRun,
   lastOperationTime: Timestamp | undefined,
 ): ClientSession {
-  const session = client.startSession();
+  const session = run.attempt.client.startSession();
   if (lastOperationTime) session.advanceOperationTime(lastOperationTime);
+  registerRun(session, run);
+  // Code that uses its `tx` too late gets an ended session, because nothing would end it afterwards.
+  if (run.attempt.state === "open") session.startTransaction(TRANSACTION_OPTIONS);
+  else void session.endSession();
   return session;
 }
 
@@ -201,16 +212,13 @@ async function sendBeforeThrowing(
 }
 
 async function runAttempt<R>(
-  attempt: TransactionAttempt,
+  run: CallbackRun,
   work: Work<R>,
   { signal, writeOnlyCommits, beforeCommit }: RunOptions,
 ): Promise<R> {
-  const { session } = attempt;
-  const run = new CallbackRun(attempt);
-  registerRun(session, run);
-  session.startTransaction(TRANSACTION_OPTIONS);
+  const { attempt } = run;
   try {
-    const workResult = runInScope({ ...getScope(), run }, () => work(session, run)).catch(
+    const workResult = runInScope({ ...getScope(), run }, () => work(run)).catch(
       (error: unknown) => sendBeforeThrowing(attempt, error),
     );
     const result = await abortable(run.end(await abortable(workResult, signal)), signal);
@@ -218,18 +226,19 @@ async function runAttempt<R>(
     await abortable(attempt.sendAll(), signal);
     if (beforeCommit && !commitWriteOnly) crashPoint(beforeCommit);
     attempt.beginCommit();
+    const session = attempt.startedSession;
     if (commitWriteOnly) await commitWriteOnly();
     // The transaction's callback may already have committed or aborted through the session, which the driver's
     // `withTransaction` allows too. No commit is sent in that case.
-    else if (session.inTransaction()) await commit(session, signal);
-    await session.endSession();
+    else if (session?.inTransaction()) await commit(session, signal);
+    await session?.endSession();
     return result;
   } catch (attemptError) {
     const error = attempt.abort(attemptError);
     // The session is ended only after the queued operations, because the abort must not overtake the command that
     // starts the transaction.
     const sessionEnded = attempt.queue.idle
-      .then(() => session.endSession())
+      .then(() => attempt.startedSession?.endSession())
       .catch(() => {});
     if (!signal?.aborted && !(error instanceof CommitUnknownError)) {
       await sessionEnded;

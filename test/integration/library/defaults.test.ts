@@ -128,6 +128,52 @@ describe("inserts", () => {
   });
 });
 
+describe("the number of commits", () => {
+  const insertPerson = async (tx) => insertLater(tx, crypto.randomUUID());
+  const callAtOnce = (callers, callsEach, options?) =>
+    Promise.all(
+      Array.from({ length: callers }, async () => {
+        for (let n = 0; n < callsEach; n++) await transaction(insertPerson, options);
+      }),
+    );
+
+  it("callers that a commit has freed share the next one", async () => {
+    await callAtOnce(32, 5);
+    expect([await people.countDocuments(), countCommits()]).toEqual([161, 5]);
+  });
+
+  it("the callers of a group that a commit has freed join those that are waiting", async () => {
+    await callAtOnce(10, 10, { group: "imports" });
+    expect(await people.countDocuments()).toBe(101);
+    // The first call runs alone. A stalled machine can split a shared transaction.
+    expect(countCommits()).toBeLessThan(14);
+  });
+
+  it("many simultaneous callers don't form one huge transaction", async () => {
+    await callAtOnce(600, 1);
+    expect([await people.countDocuments(), countCommits()]).toEqual([601, 3]);
+  });
+
+  it("a shared commit needs one session, and a `tx` that is used too late leaves none open", async () => {
+    const sessions = [];
+    mongoClient.startSession = (options) => {
+      const session = MongoClient.prototype.startSession.call(mongoClient, options);
+      // The driver passes options when it starts a session of its own.
+      if (!options) sessions.push(session);
+      return session;
+    };
+    try {
+      await callAtOnce(10, 1);
+      expect(sessions).toHaveLength(1);
+      const tx = await transaction(async (tx) => tx);
+      await expect(tx.collection("people").findOne({})).rejects.toThrow("outside of its");
+      expect(sessions.filter(({ hasEnded }) => !hasEnded)).toEqual([]);
+    } finally {
+      delete mongoClient.startSession;
+    }
+  });
+});
+
 describe("undefined in a filter", () => {
   const token = undefined;
   it.each([
