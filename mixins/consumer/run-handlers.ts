@@ -41,17 +41,17 @@ export async function runHandlers(
     findErasedPersonId(registry.event(event.eventType)?.def, event.payload);
   const isShared = items.length > 1;
   const afterCommitHooks: (() => void)[] = [];
+  const commonOptions = backbone.transactionOptions(service, {});
   const toEventWithTx = (
     { event }: TransactionItem,
     run: CallbackRun,
   ): EventWithTx<EventName, string> => {
     const cause = deriveEventMeta(event, service, settings);
-    const options = Object.assign(backbone.transactionOptions(service, cause), { now });
+    const options = { ...commonOptions, cause, now };
     const { tx, runCommitHooks: onCommitted } = openTx(options, run);
     afterCommitHooks.push(onCommitted);
     return { event: copyForHandler(event), tx };
   };
-  const commonOptions = backbone.transactionOptions(service, {});
   attempt.isShared = isShared;
   if (isShared) attempt.batch = new Batch();
   const timeout = new HandlerTimeout(abort, isShared);

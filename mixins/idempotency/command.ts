@@ -6,7 +6,7 @@
  * only once, only the key is stored, and a repeated request is rejected.
  */
 
-import { createHash } from "node:crypto";
+import { hash as computeHash } from "node:crypto";
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
 import { libraryCollection, toPrefixedName } from "../base/mongo/library-collection.ts";
@@ -51,7 +51,7 @@ export type CommandKey = Pick<ResponseDoc, "_id" | "hash" | "state"> &
 
 type StoredResponse = Pick<ResponseDoc, "httpMeta"> & { answer: unknown };
 
-const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
+const sha256 = (text: string): string => computeHash("sha256", text);
 
 export interface Command {
   actorId: string;

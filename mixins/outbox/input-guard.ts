@@ -4,6 +4,7 @@
  */
 import type { Context } from "moleculer";
 import { warnOnce } from "../base/util/process/warnings.ts";
+import { isPlainObject } from "../base/util/values/checkpoint.ts";
 import { getField } from "../base/util/values/get-field.ts";
 import { createHiddenField } from "../base/util/values/hidden-field.ts";
 import { InputChangedError } from "./errors.ts";
@@ -50,16 +51,27 @@ interface CallInput {
 const callInputs = createHiddenField<Context, CallInput>();
 const warnedActions = new Set<string>();
 
+/** Most calls have no stream and no locals, so they share these snapshots. */
+const ABSENT_PART = new InputSnapshot(undefined, true, []);
+const EMPTY_PART = new InputSnapshot({}, true, []);
+
 /**
  * Instances in `ctx.locals` are not entered, because they are often shared with other calls, such as a cache or a
  * client.
  */
-const takeSnapshot = (
+function takeSnapshot(
   ctx: Context,
   part: Part,
   earlierObjects: Iterable<object> = [],
-): InputSnapshot =>
-  new InputSnapshot(getField(ctx, part), part !== "locals", earlierObjects);
+): InputSnapshot {
+  const root = getField(ctx, part);
+  if (part !== "params") {
+    if (root === undefined) return ABSENT_PART;
+    if (root === null || (isPlainObject(root) && Object.keys(root).length === 0))
+      return EMPTY_PART;
+  }
+  return new InputSnapshot(root, part !== "locals", earlierObjects);
+}
 
 /**
  * Call it before `ctx` calls an action. Pass the `meta` of the finished action to the returned function, so that what
@@ -150,6 +162,7 @@ export class InputGuard {
   /** Returns the first change that forbids another run, such as `ctx.params.amount`, and the fields that are new. */
   #compare({ part, snapshot, isOwn }: PartRecord): Comparison {
     const current = takeSnapshot(this.#ctx, part, snapshot.detached);
+    if (current === snapshot) return { part, change: undefined, additions: [] };
     const counts = (field: string): boolean =>
       part !== "meta" || !this.#input.mergedFields.has(field);
     const additions = [...current.fields.keys()].filter(

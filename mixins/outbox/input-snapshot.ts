@@ -59,21 +59,24 @@ export class InputSnapshot {
 
   /** Returns the top-level fields whose content differs from `other`'s, or which `other` lacks. */
   listChanges(other: InputSnapshot): string[] {
-    return [...this.fields].flatMap(([field, values]) => {
+    const changes: string[] = [];
+    for (const [field, values] of this.fields) {
       const otherValues = other.fields.get(field);
       const isEqual =
         otherValues?.length === values.length &&
         values.every((value, index) => Object.is(value, otherValues[index]));
-      return isEqual ? [] : field;
-    });
+      if (!isEqual) changes.push(field);
+    }
+    return changes;
   }
 
   /** Replaces each object in `values` with a marker, and appends its members. A loop suits any depth of nesting. */
   #record(field: string, values: unknown[]): void {
-    const positions = new Map<object, number>();
+    let positions: Map<object, number> | undefined;
     for (let index = 0; index < values.length; index++) {
       const value = values[index];
       if (typeof value !== "object" || value === null) continue;
+      positions ??= new Map();
       const position = positions.get(value);
       if (position === undefined) {
         positions.set(value, index);

@@ -10,7 +10,8 @@ export function findPersonIds(
   definition: EventDef | undefined,
   payload: unknown,
 ): string[] {
-  const { of = [], alsoOf = [] } = definition?.personal ?? {};
+  if (!definition?.personal) return [];
+  const { of = [], alsoOf = [] } = definition.personal;
   const ids = [of, alsoOf].flat().map((field) => formatId(getField(payload, field)));
   return [...new Set(ids)].filter((id) => id !== undefined);
 }

@@ -84,7 +84,10 @@ export function guardCollection<T extends Document>(
 ): Collection<T> {
   if (guardedCollections.has(collection)) return collection;
   const { namespace, collectionName } = collection;
-  const guarded = Object.create(collection) as Collection<T>;
+  // The driver's getter builds the namespace anew each time, and every write uses it as a key of several maps.
+  const guarded: Collection<T> = Object.create(collection, {
+    namespace: { value: namespace },
+  });
   guardedCollections.add(guarded);
   const collectionNamespaces = [namespace];
   for (const [name, checks] of Object.entries(METHOD_ARGUMENTS)) {

@@ -91,11 +91,11 @@ export class Later<T extends Document> {
     if (!this.#run) throw new TransactionEndedError();
     if (!call.options?.forceServerObjectId && !isMap(document))
       generateLaterId(this.#run.attempt, document, this.#collection.namespace);
-    const write = this.#copy({ name: "insertOne" as const, document });
+    rejectPromises({ document }, `insertOne on ${this.#collection.collectionName}`);
+    const copy = snapshot(document, 1) as Document;
     // The property tells later reads which document this write inserts. BSON ignores it.
-    if (isMap(write.document))
-      Object.assign(write.document, { _id: write.document.get("_id") });
-    this.#run.add(this.#collection, Object.assign(write, { call, index }));
+    if (isMap(copy)) Object.assign(copy, { _id: copy.get("_id") });
+    this.#run.add(this.#collection, { name: "insertOne", document: copy, call, index });
   }
 
   #describeCall(method: WriteCall["method"], options: object | undefined): WriteCall {

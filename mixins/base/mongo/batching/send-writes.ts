@@ -144,17 +144,22 @@ function fits(
  * argument, so that the driver applies that option or throws its own error.
  */
 function measure(write: Write): number {
-  const { name, call, index, ...values } = write;
-  const options = call?.options ?? {};
+  const options = write.call?.options;
   const types = "update" in write ? UPDATE_OPTIONS : DELETE_OPTIONS;
+  const subject = write.name === "insertOne" ? write.document : write.filter;
   const isUsual =
-    isDocument(name === "insertOne" ? write.document : write.filter) &&
+    isDocument(subject) &&
     (!("update" in write) || [write.update].flat().some(startsWithOperator)) &&
-    Object.keys(options).every(
-      (key) => name !== "insertOne" && types[key]?.includes(typeof options[key]),
+    Object.entries(options ?? {}).every(
+      ([key, value]) => write.name !== "insertOne" && types[key]?.includes(typeof value),
     );
   try {
-    if (isUsual) return BSON.calculateObjectSize(Object.assign(values, options));
+    if (isUsual)
+      return (
+        BSON.calculateObjectSize(subject) +
+        ("update" in write ? BSON.calculateObjectSize(write.update) : 0) +
+        (options ? BSON.calculateObjectSize(options) : 0)
+      );
   } catch {
     // The driver throws the same error when the write has its turn.
   }

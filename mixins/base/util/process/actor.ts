@@ -16,13 +16,18 @@ const USER_ID_FIELDS = ["id", "_id", ...META_ID_FIELDS, "sub", "uid", "uuid"];
 
 export function findUserId(meta: object): string | undefined {
   const user = getField(meta, "user");
-  return [
-    typeof user === "object" ? undefined : user,
-    ...USER_ID_FIELDS.map((field) => getField(user, field)),
-    ...META_ID_FIELDS.map((field) => getField(meta, field)),
-  ]
-    .map(formatId)
-    .find((id) => id !== undefined);
+  return (
+    (typeof user === "object" ? findId(user, USER_ID_FIELDS) : formatId(user)) ??
+    findId(meta, META_ID_FIELDS)
+  );
+}
+
+function findId(source: object | null, fields: readonly string[]): string | undefined {
+  for (const field of fields) {
+    const id = formatId(getField(source, field));
+    if (id) return id;
+  }
+  return undefined;
 }
 
 /**
