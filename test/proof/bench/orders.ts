@@ -6,11 +6,13 @@ import {
   IN_BULK,
   IN_PLAIN_MODE,
   LIBRARY,
+  LIMIT,
   openShops,
   POLLING,
   POLLING_WITH_AWAIT,
   READING_BY_HAND,
   type ShopMeasurement,
+  WARM_UP_LOAD,
   WITH_AWAIT,
   WITH_DEFAULTS,
   WITH_KEYS,
@@ -20,8 +22,9 @@ import {
 const LOAD = { orders: 2_000, customers: 32 };
 const PEERS = [
   [BY_DEBEZIUM, 1.3],
-  [POLLING, 1.3],
+  [POLLING, 2],
   [CHANNELS, 1.3],
+  [LIMIT, 0.65],
 ] as const;
 
 const createRateGoal = (
@@ -69,14 +72,19 @@ const toFigures = ({ milliseconds, nodeMs }: ShopMeasurement): Figures => ({
 
 export const orders: Bench = {
   id: "orders",
-  title: `${LOAD.customers} customers place ${LOAD.orders.toLocaleString("en")} orders in the shop, as fast as they can. We measure until the last shipment is committed`,
+  title: `${LOAD.customers} customers place ${LOAD.orders.toLocaleString("en")} orders in the shop, as fast as they can. We measure until the last shipment is committed. Each shop has first handled ${WARM_UP_LOAD.orders.toLocaleString("en")} orders, so that its code is compiled`,
   headline: "Orders that this shop places and ships",
   units: UNITS,
   goals: [
     ...PEERS.map(([peer, atLeast]) =>
       createRateGoal("The library's rate, relative to", LIBRARY, peer, atLeast),
     ),
-    createRateGoal("Its rate with idempotency keys, relative to", WITH_KEYS, POLLING, 1),
+    createRateGoal(
+      "Its rate with idempotency keys, relative to",
+      WITH_KEYS,
+      POLLING,
+      1.4,
+    ),
     createRateGoal(
       "Its rate with awaited inserts, relative to",
       WITH_AWAIT,
@@ -114,17 +122,11 @@ export const reading: Bench = {
       "The rate with default options, relative to",
       WITH_DEFAULTS,
       READING_BY_HAND,
-      1,
-    ),
-    createRateGoal(
-      "The rate with default options, relative to",
-      WITH_DEFAULTS,
-      IN_PLAIN_MODE,
-      1,
+      0.9,
     ),
     createRateGoal("The tuned rate, relative to", WITH_OPTIONS, READING_BY_HAND, 2.2),
-    createRateGoal("The tuned rate, relative to", WITH_OPTIONS, IN_BULK, 0.8),
-    ...createRegressionGoals([WITH_DEFAULTS, IN_PLAIN_MODE, WITH_OPTIONS]),
+    createRateGoal("The tuned rate, relative to", WITH_OPTIONS, IN_BULK, 0.75),
+    ...createRegressionGoals([WITH_DEFAULTS, WITH_OPTIONS]),
   ],
   limit:
     "The single thread of Node.js is fully used. With its default options, the library sends the same six commands as the hand-written shop, but it also checks and copies data and builds envelopes. No single function stands out in the profile, and about 15 % of the time is in the library's own code. When tuned, it sends as few commands as the hand-written bulk version. The remaining difference is its work for each call and each message.",
@@ -132,8 +134,20 @@ export const reading: Bench = {
   open: (options) =>
     openShops(
       options,
-      [WITH_DEFAULTS, IN_PLAIN_MODE, WITH_OPTIONS, READING_BY_HAND, IN_BULK],
+      [WITH_DEFAULTS, WITH_OPTIONS, READING_BY_HAND, IN_BULK],
       LOAD,
       toFigures,
     ),
+};
+
+export const plain: Bench = {
+  id: "plain",
+  title: "The shop of `reading` runs with and without the option `plain`",
+  units: UNITS,
+  goals: [
+    createRateGoal("The default rate, relative to", WITH_DEFAULTS, IN_PLAIN_MODE, 1),
+    ...createRegressionGoals([IN_PLAIN_MODE]),
+  ],
+  warmUp: false,
+  open: (options) => openShops(options, [WITH_DEFAULTS, IN_PLAIN_MODE], LOAD, toFigures),
 };

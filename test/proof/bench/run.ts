@@ -30,7 +30,7 @@ import { parseArguments } from "./lib/options.ts";
 import type { Report } from "./lib/report.ts";
 import { Session, writePage } from "./lib/session.ts";
 import { nodes } from "./nodes.ts";
-import { orders, reading } from "./orders.ts";
+import { orders, plain, reading } from "./orders.ts";
 import { portal } from "./portal.ts";
 import {
   burst,
@@ -76,6 +76,7 @@ const PRODUCT_BENCHES: readonly Bench[] = [
  * performance page.
  */
 const OPTIONAL_BENCHES: readonly Bench[] = [
+  plain,
   desk,
   portal,
   buildings,

@@ -1,15 +1,18 @@
 // The benchmarks' example shop, with a hand-written outbox and inbox instead of the library. The variable RELAY selects
 // what publishes the outbox: `stream`, `polling` or `debezium`. With `separate`, it polls too, but sends the order and
 // its event with a command each, as the library does if the order's insert is awaited.
+// With `limit`, it is the fastest shop that we know: it uses the change stream, and simultaneous orders share a commit.
+// Its outbox rows, inbox entries and indexes are then as large as the library's.
 
 import { randomUUID } from "node:crypto";
 import amqp from "amqplib";
 import { ServiceBroker } from "moleculer";
-import { MongoClient, ObjectId } from "mongodb";
+import { MongoClient, ObjectId, Timestamp } from "mongodb";
 import { recordShipment, serveBenchmark } from "./drive.mjs";
 import { createBatcher, startPollingRelay } from "./hand-written.mjs";
 
 const { MONGO_URL, AMQP_URL, DB_PREFIX, RELAY } = process.env;
+const isLimit = RELAY === "limit";
 const writeConcern = { w: "majority", journal: true };
 
 const client = await MongoClient.connect(MONGO_URL, { writeConcern });
@@ -21,6 +24,31 @@ await orders.createCollection("orders");
 await orders.createCollection("outbox");
 const shipments = await shipping.createCollection("shipments");
 await inbox.createIndex({ at: 1 }, { expireAfterSeconds: 30 * 24 * 3_600 });
+if (isLimit) {
+  await outbox.createIndex({ arrived: 1 });
+  for (const field of ["waits", "failed", "person", "otherPeople", "target"]) {
+    const partialFilterExpression = { [field]: { $exists: true } };
+    await outbox.createIndex({ [field]: 1 }, { partialFilterExpression });
+  }
+  const partialFilterExpression = { result: "ignored" };
+  await inbox.createIndex({ reason: 1 }, { partialFilterExpression });
+}
+
+const createInboxDetails = ({ eventId, eventType }) => ({
+  consumer: "shipping",
+  eventId,
+  eventType,
+  attempt: 1,
+  episode: 1,
+  result: "handled",
+});
+const createRowDetails = (eventId) => ({
+  eventId,
+  version: "v1",
+  timestamp: new Date(),
+  meta: { correlationId: randomUUID(), actorId: "system", producer: "orders" },
+  arrived: new Timestamp({ t: 0, i: 0 }),
+});
 
 const connect = () => amqp.connect(AMQP_URL, { noDelay: true });
 const publishChannel = await (await connect()).createConfirmChannel();
@@ -58,6 +86,19 @@ function throwCause(error) {
   throw error.cause ?? error.writeErrors?.values().next().value ?? error;
 }
 
+const queueOrder = createBatcher(async (calls) => {
+  await insertTogether([
+    ...calls.map(({ inserts: [order] }) => order),
+    ...calls.map(({ inserts: [, row] }) => row),
+  ]);
+  for (const { resolve } of calls) resolve();
+}, 2);
+
+function storeOrder(inserts) {
+  if (isLimit) return new Promise((resolve) => queueOrder({ inserts, resolve }));
+  return RELAY === "separate" ? insertTogether(inserts, false) : insertTogether(inserts);
+}
+
 const broker = new ServiceBroker({ logLevel: "error" });
 broker.createService({
   name: "orders",
@@ -70,13 +111,11 @@ broker.createService({
         const head = { eventId: randomUUID(), eventType: "order.placed" };
         const body = JSON.stringify({ ...head, payload: { orderId, sku } });
         const row = { _id: head.eventId, eventType: head.eventType, body };
-        const inserts = [
+        if (isLimit) Object.assign(row, createRowDetails(head.eventId));
+        await storeOrder([
           [orders.collection("orders"), { _id, sku }],
           [outbox, row],
-        ];
-        await (RELAY === "separate"
-          ? insertTogether(inserts, false)
-          : insertTogether(inserts));
+        ]);
         return { orderId };
       },
     },
@@ -95,7 +134,10 @@ async function ship(messages) {
   if (events.length === 0) return;
   try {
     await insertTogether([
-      ...events.map(({ eventId }) => [inbox, { _id: eventId, at: new Date() }]),
+      ...events.map((event) => [
+        inbox,
+        { _id: event.eventId, at: new Date(), ...(isLimit && createInboxDetails(event)) },
+      ]),
       ...events.map(({ payload }) => [shipments, payload]),
     ]);
     for (const { payload } of events) recordShipment(payload.sku);
@@ -131,6 +173,7 @@ const relays = {
   },
   polling: async () => startPollingRelay(outbox, publishChannel, publish),
   separate: () => relays.polling(),
+  limit: () => relays.stream(),
   /** Starts nothing, because Debezium runs as a separate process. */
   async debezium() {
     return () => {};

@@ -30,19 +30,20 @@ export function startPollingRelay(outbox, channel, publish) {
 }
 
 /**
- * Returns a function that queues an item. The queued items are passed to `work` in batches of up to 64, one batch at a
- * time.
+ * Returns a function that queues an item. The queued items are passed to `work` in batches of up to 64, and at most
+ * `concurrency` batches run at a time.
  */
-export function createBatcher(work) {
+export function createBatcher(work, concurrency = 1) {
   const backlog = [];
-  let _draining;
+  let running = 0;
   async function drain() {
+    running++;
     await nextTurn();
     while (backlog.length > 0) await work(backlog.splice(0, MAX_BATCH_SIZE));
-    _draining = undefined;
+    running--;
   }
   return (item) => {
     backlog.push(item);
-    _draining ??= drain();
+    if (running < concurrency) void drain();
   };
 }

@@ -22,6 +22,8 @@ export const BY_DEBEZIUM = "Debezium Server with an inbox";
 export const POLLING = "a polling outbox";
 export const POLLING_WITH_AWAIT = "a polling outbox with awaited inserts";
 export const BY_HAND = "a hand-written change stream (a restart loses events)";
+export const LIMIT =
+  "a hand-written change stream with shared commits (a restart loses events)";
 export const WITH_DEFAULTS = "this library with default options";
 export const IN_PLAIN_MODE = "this library with plain: true";
 export const WITH_OPTIONS = "this library, tuned";
@@ -42,6 +44,7 @@ const PROGRAMS = {
   [POLLING]: { file: "by-hand.mjs", key: "polling" },
   [POLLING_WITH_AWAIT]: { file: "by-hand.mjs", key: "separate" },
   [BY_HAND]: { file: "by-hand.mjs", key: "stream" },
+  [LIMIT]: { file: "by-hand.mjs", key: "limit" },
 };
 type ShopName = keyof typeof PROGRAMS;
 
@@ -91,8 +94,8 @@ export interface ShopMeasurement {
  * The load that each shop gets before it is measured, so that the JIT compilers of Node and Java have finished their
  * work.
  */
-const WARM_UP_LOAD: Load = { orders: 2_000, customers: 32 };
-const DEADLINE_MS = 120_000;
+export const WARM_UP_LOAD: Load = { orders: 6_000, customers: 32 };
+const DEADLINE_MS = 300_000;
 
 export async function openShops(
   options: BenchOptions,
