@@ -9,6 +9,7 @@ import type { Contract } from "#shared/contract";
 import { AppErrorRegenerator } from "#shared/domain/app-error-regenerator";
 import { createRegistry } from "#shared/domain/registry";
 import { TypeBoxValidator } from "#shared/domain/validator";
+import { MOLECULER_METRICS } from "#shared/metrics/moleculer-metrics";
 import { backboneMiddlewares } from "#shared/node/backbone";
 import { formatJsonLine, formatReadableLine } from "#shared/node/log";
 import { DeduplicatingLogger } from "#shared/node/logger";
@@ -49,6 +50,7 @@ export const brokerOptions = (env: Env, contracts: readonly Contract[]) =>
     heartbeatTimeout: 15,
     tracking: { enabled: true, shutdownTimeout: 10_000 },
     registry: { strategy: "RoundRobin", preferLocal: true, stopDelay: 100 },
+    metrics: MOLECULER_METRICS,
     middlewares: [
       runtimeMiddleware(),
       runnerMiddleware(),

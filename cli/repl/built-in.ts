@@ -37,7 +37,7 @@ export function findEventHint(broker: ServiceBroker, line: string): string | und
     : undefined;
 }
 
-/** Makes the command `metrics` say where the figures are, instead of "Metrics feature is disabled". */
+/** Makes the command `metrics` say where the figures are, instead of showing only those of the REPL's own node. */
 export function redirectMetrics(
   server: REPLServer,
   url = "/metrics on METRICS_PORT",

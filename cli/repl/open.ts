@@ -53,7 +53,7 @@ export function openRepl(
     );
   };
   Object.assign(server, { completer });
-  if (!broker.isMetricsEnabled()) redirectMetrics(server, metricsUrl);
+  redirectMetrics(server, metricsUrl);
   runLinesInSequence(server, (line) => {
     const hint = findEventHint(broker, line);
     if (hint) console.log(hint);

@@ -10,6 +10,7 @@ import type { Contract } from "#shared/contract";
 import { AppErrorRegenerator } from "#shared/domain/app-error-regenerator";
 import { createRegistry } from "#shared/domain/registry";
 import { TypeBoxValidator } from "#shared/domain/validator";
+import { MOLECULER_METRICS } from "#shared/metrics/moleculer-metrics";
 import type { MetricsAddress } from "#shared/metrics/server";
 import { backboneMiddlewares } from "#shared/node/backbone";
 import type { Env } from "#shared/settings/env";
@@ -143,6 +144,7 @@ function createBroker(
     requestTimeout: env.REQUEST_TIMEOUT_MS,
     skipProcessEventRegistration: true,
     registry: { stopDelay: 0 },
+    ...(metricsAt && { metrics: MOLECULER_METRICS }),
     middlewares: [
       ...backboneMiddlewares({
         env,

@@ -61,9 +61,9 @@ expects the label \`nodeID\`, add \`metric_relabel_configs: [{ source_labels: [n
 | \`os_memory_*\`, \`os_cpu_*\`, \`os_uptime\`, \`os_type\`, \`os_release\`, \`os_arch\`, \`os_platform\` | index, for the values of single processors | The node's machine |
 | \`residents_consumer_transaction_time\`, \`residents_consumer_lag_time\`, \`residents_http_request_time\` | those of the histogram | The histograms of the first table that end in \`_seconds\` instead of \`_time\`, converted to milliseconds |
 
-These metrics are calculated when they are requested. They have no Prometheus type, because their names do not follow Prometheus' conventions.
+These metrics have no Prometheus type, because their names do not follow Prometheus' conventions. Those of the process and the machine can be up to 15 seconds old.
 
-A metric that ends in \`_rate\` is the increase per minute since the previous request for the metrics. The quantiles of \`moleculer_*_time\` describe the calls of the last minute,
-or the latest 256 if there were more. The machine's name, user and addresses, and the command line, are left out.
+A metric that ends in \`_rate\` is the recent increase per minute, and is absent while it is 0. The quantiles of \`moleculer_*_time\` describe the calls of the last 30 to 60 seconds.
+The machine's name, user and addresses, and the command line, are left out.
 `;
 }

@@ -18,6 +18,8 @@ export interface MetricsServerOptions extends MetricsAddress {
   registry: Registry;
   /** Updates the gauges before each scrape is answered. It must not reject. */
   refresh?: () => Promise<void>;
+  /** Returns the lines of the page that follow those of the registry. */
+  renderMore?: () => Promise<string>;
   isReady?: () => boolean;
   logger: Pick<Logger, "info" | "warn">;
   /**
@@ -47,7 +49,7 @@ export class MetricsServer {
       if (health !== undefined) return void response.writeHead(health ? 200 : 503).end();
       if (request.url !== "/metrics") return void response.writeHead(404).end();
       await options.refresh?.();
-      const body = await registry.metrics();
+      const body = (await registry.metrics()) + ((await options.renderMore?.()) ?? "");
       response.writeHead(200, { "content-type": registry.contentType }).end(body);
     });
     this.server.on("error", (error: NodeJS.ErrnoException) => this.#onError(error));
