@@ -1,4 +1,4 @@
-import { blankConfidential, hasOutbox } from "#backbone/contracts";
+import { hasOutbox } from "#backbone/contracts";
 import { type EventTrace, gatherFrom } from "#backbone/operations";
 import { callInternal } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
@@ -19,12 +19,9 @@ export const showEvent = implement(
         (service) => callInternal<EventTrace>(call, `${service}.traceEvent`, { eventId }),
       ),
     ]);
-    const history = buildLoggedHistory(
+    return buildLoggedHistory(
       { eventId, logEntry, traces, unavailable },
       registry.contracts,
     );
-    // The payload may come from a log entry that an earlier release has written.
-    const { def } = registry.event(history.eventType) ?? {};
-    return { ...history, payload: blankConfidential(def, history.payload) };
   },
 );
