@@ -34,11 +34,9 @@ export class ReceiptWriter {
 
   add(receipt: PendingReceipt): void {
     const { database } = receipt;
-    const batches =
-      this.#batchesByDatabase.get(database) ??
-      new ReceiptBatches(database, this.#options);
-    this.#batchesByDatabase.set(database, batches);
-    batches.add(receipt);
+    this.#batchesByDatabase
+      .getOrInsertComputed(database, () => new ReceiptBatches(database, this.#options))
+      .add(receipt);
   }
 
   /** Drops the results that are not stored yet. The next leader finds these rows unpublished, and sends them again. */

@@ -30,13 +30,12 @@ export function createPendingCheck(backbone: Backbone, consumer: string): IsEven
         `A job of ${consumer} does not say which event it waits for`,
         "let waitsFor return { eventType, where: (payload) => … }",
       );
-    const search =
-      searches.get(eventType) ??
+    const search = searches.getOrInsertComputed(eventType, () =>
       shareSearch(
         () => loadPendingPayloads(backbone, consumer, eventType),
         backbone.clock,
-      );
-    searches.set(eventType, search);
+      ),
+    );
     return (await search(dueAt)).some((payload) => where(payload as never));
   };
 }

@@ -29,8 +29,7 @@ export function packSurface(surface: Surface): string {
     mapObjects(entry, (part) => {
       const text = JSON.stringify(part);
       if (text.length < MIN_SHARED_LENGTH) return part;
-      if (!idsByText.has(text)) idsByText.set(text, idsByText.size);
-      return { $: idsByText.get(text) };
+      return { $: idsByText.getOrInsert(text, idsByText.size) };
     }),
   );
   const texts = [...idsByText.keys()];

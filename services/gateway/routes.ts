@@ -195,8 +195,7 @@ export interface PathGroup {
 export function groupByPath(routes: readonly Route[]): PathGroup[] {
   const groups = new Map<string, Map<string, Route>>();
   for (const route of routes) {
-    const routesByMethod = groups.get(route.path) ?? new Map<string, Route>();
-    groups.set(route.path, routesByMethod.set(route.method, route));
+    groups.getOrInsert(route.path, new Map()).set(route.method, route);
   }
   return [...groups]
     .map(([path, byMethod]) => ({ path, byMethod }))

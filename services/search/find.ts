@@ -152,7 +152,7 @@ function rankCandidates(
   const bestHits = new Map<string, Ranked<Candidate>>();
   for (const hit of hits) {
     const key = `${hit.doc.type}/${hit.doc.refId}`;
-    if (!bestHits.has(key)) bestHits.set(key, hit);
+    bestHits.getOrInsert(key, hit);
   }
   return [...bestHits.values()];
 }

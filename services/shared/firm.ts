@@ -35,11 +35,8 @@ const firmCache = new WeakMap<Env, Promise<Firm>>();
  * services that show the logo call this function, so nodes without them don't need the file.
  * @throws SettingsError if the logo can't be read
  */
-export function loadFirm(env: Env): Promise<Firm> {
-  const firm = firmCache.get(env) ?? readFirm(env);
-  firmCache.set(env, firm);
-  return firm;
-}
+export const loadFirm = (env: Env): Promise<Firm> =>
+  firmCache.getOrInsertComputed(env, readFirm);
 
 const readFirm = async (env: Env): Promise<Firm> => ({
   name: env.FIRM_NAME,

@@ -21,13 +21,13 @@ const messagesByLanguage = new Map<Language, Messages>();
 /** Returns the messages in the locale's language, or in English if that language is not supported. */
 export function messages(locale: string | undefined): Messages {
   const language = findLanguage(locale) ?? "en";
-  const compiledMessages =
-    messagesByLanguage.get(language) ??
-    (mapValues(parseCatalog(LOCALES_FOLDER, language), (section) =>
-      mapValues(section, (message) => compile(message, language)),
-    ) as Messages);
-  messagesByLanguage.set(language, compiledMessages);
-  return compiledMessages;
+  return messagesByLanguage.getOrInsertComputed(
+    language,
+    () =>
+      mapValues(parseCatalog(LOCALES_FOLDER, language), (section) =>
+        mapValues(section, (message) => compile(message, language)),
+      ) as Messages,
+  );
 }
 
 function compile(message: Message, language: Language): unknown {

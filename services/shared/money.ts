@@ -36,9 +36,10 @@ export function getNumberFormat(
   options: Intl.NumberFormatOptions,
 ): Intl.NumberFormat {
   const key = `${locale} ${JSON.stringify(options)}`;
-  const format = numberFormatCache.get(key) ?? new Intl.NumberFormat(locale, options);
-  numberFormatCache.set(key, format);
-  return format;
+  return numberFormatCache.getOrInsertComputed(
+    key,
+    () => new Intl.NumberFormat(locale, options),
+  );
 }
 
 /**

@@ -17,14 +17,13 @@ interface Catalog {
 
 const catalogs = new WeakMap<MongoClient, Map<string, Catalog>>();
 
-function getCatalog({ client, databaseName }: Db): Catalog {
-  const catalogsByDatabase = catalogs.get(client) ?? new Map<string, Catalog>();
-  const cachedCatalog = catalogsByDatabase.get(databaseName);
-  if (cachedCatalog) return cachedCatalog;
-  const catalog = { isOrdinary: new Map(), readAt: Number.NEGATIVE_INFINITY };
-  catalogs.set(client, catalogsByDatabase.set(databaseName, catalog));
-  return catalog;
-}
+const getCatalog = ({ client, databaseName }: Db): Catalog =>
+  catalogs
+    .getOrInsertComputed(client, () => new Map())
+    .getOrInsertComputed(databaseName, () => ({
+      isOrdinary: new Map(),
+      readAt: Number.NEGATIVE_INFINITY,
+    }));
 
 /** Reads the database's list of collections into the cache. It never rejects. */
 export async function refreshCatalog(db: Db): Promise<void> {

@@ -24,10 +24,9 @@ export function withTimedReads(db: Db): Db {
   const cache = new Map<string, Collection>();
   const collection = (name: string, options?: CollectionOptions): Collection => {
     if (options) return guardCollection(addTimeLimit(createCollection(name, options)));
-    const guarded =
-      cache.get(name) ?? guardCollection(addTimeLimit(createCollection(name)));
-    cache.set(name, guarded);
-    return guarded;
+    return cache.getOrInsertComputed(name, () =>
+      guardCollection(addTimeLimit(createCollection(name))),
+    );
   };
   return Object.defineProperty(db, "collection", { value: collection });
 }

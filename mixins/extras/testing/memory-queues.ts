@@ -80,9 +80,7 @@ export class MemoryQueues implements Worker {
   }
 
   #getQueue(name: string): MemoryQueue {
-    const queue = this.#queues.get(name) ?? new MemoryQueue();
-    this.#queues.set(name, queue);
-    return queue;
+    return this.#queues.getOrInsertComputed(name, () => new MemoryQueue());
   }
 
   #route(outgoing: OutgoingMessage): void {

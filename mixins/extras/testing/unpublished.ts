@@ -29,11 +29,8 @@ interface PendingRow {
 const pendingRowsByDatabase = new Map<string, Map<string, PendingRow>>();
 const watchPromises = new WeakMap<Backbone, Promise<void>>();
 
-function getPendingRows(database: string): Map<string, PendingRow> {
-  const rows = pendingRowsByDatabase.get(database) ?? new Map<string, PendingRow>();
-  pendingRowsByDatabase.set(database, rows);
-  return rows;
-}
+const getPendingRows = (database: string): Map<string, PendingRow> =>
+  pendingRowsByDatabase.getOrInsertComputed(database, () => new Map());
 
 /**
  * Returns one sentence for each outbox that has unpublished rows. Rows that have failed, or for which no queue is
@@ -59,14 +56,12 @@ export async function describeUnpublishedRows(
 }
 
 function watch(backbone: Backbone): Promise<void> {
-  const watching =
-    watchPromises.get(backbone) ??
+  return watchPromises.getOrInsertComputed(backbone, () =>
     startWatching(backbone).catch((error: unknown) => {
       watchPromises.delete(backbone);
       throw error;
-    });
-  watchPromises.set(backbone, watching);
-  return watching;
+    }),
+  );
 }
 
 /**

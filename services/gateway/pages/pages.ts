@@ -209,10 +209,9 @@ function asyncApiPage({ contracts }: Registry, amqpUrl: string): Page {
     const service = new URL(req.url ?? "/", "http://gateway").searchParams.get("service");
     if (service !== null && !contracts.some((contract) => contract.service === service))
       throw new NotFoundError("A service with that name");
-    const body =
-      documentsByService.get(service ?? "") ??
-      JSON.stringify(buildAsyncApiDocument(contracts, service ?? undefined, vhost));
-    documentsByService.set(service ?? "", body);
+    const body = documentsByService.getOrInsertComputed(service ?? "", () =>
+      JSON.stringify(buildAsyncApiDocument(contracts, service ?? undefined, vhost)),
+    );
     sendBody(req, res, 200, "application/json; charset=utf-8", body);
   };
 }

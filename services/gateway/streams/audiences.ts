@@ -10,9 +10,7 @@ export class StreamsByAudience {
 
   add(stream: OpenStream): void {
     for (const key of getAudienceAccess(stream.actor).keys) {
-      const streams = this.#byKey.get(key);
-      if (streams) streams.add(stream);
-      else this.#byKey.set(key, new Set([stream]));
+      this.#byKey.getOrInsert(key, new Set()).add(stream);
     }
   }
 

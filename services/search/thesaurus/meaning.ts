@@ -56,7 +56,7 @@ export class SynonymLookup {
   }
 
   #link(from: Concept, to: Concept): void {
-    this.#links.set(from, [...(this.#links.get(from) ?? []), to]);
+    this.#links.getOrInsert(from, []).push(to);
   }
 
   #findConcepts(word: string): Concept[] {

@@ -24,8 +24,7 @@ export function createIdLoader<T extends Doc>({
   db,
   collectionName: collection,
 }: Collection<T>): (id: string) => Promise<WithId<T> | null> {
-  const loader = loaders.get(db) ?? createLoader(db);
-  loaders.set(db, loader);
+  const loader = loaders.getOrInsertComputed(db, createLoader);
   return (id) => loader.load({ collection, id }) as Promise<WithId<T> | null>;
 }
 

@@ -136,7 +136,7 @@ function buildPhraseIndex(
         : normalize(form.replaceAll("*", "")).slice(0, INDEX_KEY_LENGTH),
     );
     for (const key of keys.includes("") ? [""] : new Set(keys))
-      index.set(key, [...(index.get(key) ?? []), matchers]);
+      index.getOrInsert(key, []).push(matchers);
   }
   return index;
 }

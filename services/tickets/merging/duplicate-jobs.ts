@@ -26,9 +26,7 @@ const loaders = new WeakMap<Db, DataLoader<TicketDoc, TicketDoc[]>>();
 
 /** Loads them for one main ticket. Simultaneous requests share the query, as they share the reads by id. */
 export function loadDuplicateJobsOf(db: Db, mainTicket: TicketDoc): Promise<TicketDoc[]> {
-  const loader = loaders.get(db) ?? createLoader(db);
-  loaders.set(db, loader);
-  return loader.load(mainTicket);
+  return loaders.getOrInsertComputed(db, createLoader).load(mainTicket);
 }
 
 const createLoader = (db: Db): DataLoader<TicketDoc, TicketDoc[]> =>

@@ -2,7 +2,6 @@
  * Classifies errors, for example as outages or as mistakes in the data. It uses an error's origin, class and code. It
  * reads the message only for one code of MongoDB Atlas, which has many meanings.
  */
-import { types } from "node:util";
 import { Errors } from "moleculer";
 import {
   MongoAPIError,
@@ -269,7 +268,7 @@ export function getErrorCode(error: unknown): string {
 export function messageOfError(error: unknown): string {
   try {
     // In Jest, Node's own errors are no instances of `Error`.
-    if (!(error instanceof Error || types.isNativeError(error))) return String(error);
+    if (!(error instanceof Error || Error.isError(error))) return String(error);
     const errors = getField(error, "errors");
     // If all addresses of a name fail, such as both of `localhost`, Node's error has no message but a list of errors.
     if (Array.isArray(errors) && !error.message)

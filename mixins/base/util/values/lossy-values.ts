@@ -24,7 +24,7 @@ const COMMON_RULES: readonly LossRule[] = [
   [types.isPromise, "a promise", "await it"],
   [(value) => types.isSet(value) && value.size > 0, "a Set", "give [...set]"],
   [
-    (value) => types.isNativeError(value) && hasNoFields(value),
+    (value) => Error.isError(value) && hasNoFields(value),
     "an Error",
     "give its code and message",
   ],

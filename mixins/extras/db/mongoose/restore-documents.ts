@@ -19,11 +19,8 @@ type DocumentState = "new" | { isChanged: boolean };
 
 const statesByAttempt = new WeakMap<TransactionAttempt, WeakMap<object, DocumentState>>();
 
-function getDocumentStates(attempt: TransactionAttempt): WeakMap<object, DocumentState> {
-  const states = statesByAttempt.get(attempt) ?? new WeakMap<object, DocumentState>();
-  statesByAttempt.set(attempt, states);
-  return states;
-}
+const getDocumentStates = (attempt: TransactionAttempt): WeakMap<object, DocumentState> =>
+  statesByAttempt.getOrInsertComputed(attempt, () => new WeakMap());
 
 export function restoreDocuments({ Document: { prototype } }: Mongoose): void {
   const runBefore = (
