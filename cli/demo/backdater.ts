@@ -5,9 +5,13 @@
  */
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
-import { type BrokerOptions, ServiceBroker, type ServiceSchema } from "moleculer";
+import {
+  type BrokerOptions,
+  type Middleware,
+  ServiceBroker,
+  type ServiceSchema,
+} from "moleculer";
 import { backbone } from "#backbone";
-import { asMiddleware } from "#backbone/support";
 import type { ActionName, ParamsOf, ResultOf } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import { TypeBoxValidator } from "#shared/domain/validator";
@@ -51,12 +55,12 @@ export async function startBackdater(env: Env): Promise<Backdater> {
   let clockOffsetMs = 0;
   const clock = (): Date => new Date(Date.now() - clockOffsetMs);
   const options = backboneOptions({ env, registry: createRegistry(contracts), clock });
-  const settingsMiddleware = asMiddleware({
+  const settingsMiddleware: Middleware = {
     name: "Settings",
     created(startingBroker: ServiceBroker) {
       startingBroker.backbone.env = env;
     },
-  });
+  };
   const broker = new ServiceBroker({
     logger: false,
     skipProcessEventRegistration: true,

@@ -1,4 +1,4 @@
+import type { ServiceSchema } from "moleculer";
 import { relayMixin } from "#backbone";
-import { asServiceSchema } from "#backbone/support";
 
-export default asServiceSchema("relay", { mixins: [relayMixin()] });
+export default { name: "relay", mixins: [relayMixin()] } satisfies ServiceSchema;

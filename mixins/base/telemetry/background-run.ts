@@ -192,7 +192,7 @@ export class BackgroundRun {
           service.broker.middlewares.wrapHandler(
             hook,
             callNext,
-            this.#definition as never,
+            this.#definition,
           ) as Handler,
       );
   }
@@ -210,7 +210,7 @@ export class BackgroundRun {
       service,
       sampled: ctx.tracing,
       tags: { method },
-    } as never);
+    });
     ctx.tracing = span.sampled;
     return span;
   }

@@ -11,7 +11,6 @@ import {
   requireOperator,
 } from "../../base/contracts/schema/checked-action.ts";
 import { closed } from "../../base/contracts/schema/fields.ts";
-import { asMixin, asServiceSchema } from "../../base/util/process/moleculer.ts";
 import { checkHealth } from "../../health/health.ts";
 import { jobsMixin } from "../../jobs.mixin.ts";
 import { getBackbone } from "../../service/backbone-of-service.ts";
@@ -56,11 +55,11 @@ const bulkJob = createBulkJob<never>(({ deps }, { _id, startedBy }) => {
  * A mixin that passes the broker to the jobs as their `deps`. List it after `jobsMixin`, because Moleculer runs the
  * mixins' `created` hooks from right to left.
  */
-const brokerAsDeps = asMixin({
+const brokerAsDeps: Partial<ServiceSchema> = {
   created(this: Service) {
     Object.assign(this, { deps: this.broker });
   },
-});
+};
 
 const createBindingsAction = (remove: boolean): ActionSchema =>
   checkedAction(Type.Object({}, closed), async ({ self, ctx }) => {
@@ -76,20 +75,20 @@ const createBindingsAction = (remove: boolean): ActionSchema =>
  * removes stale bindings. The web console needs this service.
  * @example broker.createService(operationsService())
  */
-export const operationsService = (): ServiceSchema =>
-  asServiceSchema("operations", {
-    mixins: [jobsMixin({ kinds: [bulkJob] }), brokerAsDeps],
-    actions: {
-      ...Object.fromEntries(
-        Object.entries(commands).map(([name, command]) => [name, toAction(command)]),
-      ),
-      health: checkedAction(Type.Object({}), ({ self }) => checkHealth(self.broker)),
-      listStaleBindings: createBindingsAction(false),
-      removeStaleBindings: createBindingsAction(true),
-    },
-    started(this: Service) {
-      return startStep(this.broker, () =>
-        ensureBulkIndexes(getBackbone(this).database(normalizeServiceName(this))),
-      );
-    },
-  });
+export const operationsService = (): ServiceSchema => ({
+  name: "operations",
+  mixins: [jobsMixin({ kinds: [bulkJob] }), brokerAsDeps],
+  actions: {
+    ...Object.fromEntries(
+      Object.entries(commands).map(([name, command]) => [name, toAction(command)]),
+    ),
+    health: checkedAction(Type.Object({}), ({ self }) => checkHealth(self.broker)),
+    listStaleBindings: createBindingsAction(false),
+    removeStaleBindings: createBindingsAction(true),
+  },
+  started(this: Service) {
+    return startStep(this.broker, () =>
+      ensureBulkIndexes(getBackbone(this).database(normalizeServiceName(this))),
+    );
+  },
+});

@@ -7,7 +7,6 @@
  */
 import { Worker } from "node:worker_threads";
 import type { Middleware } from "moleculer";
-import { asMiddleware } from "#backbone/support";
 
 /**
  * The number of checks within `limitMs`. The process is killed if this many checks in a row find the event loop
@@ -37,7 +36,7 @@ const WATCHER_SOURCE = `
 export function loopGuardMiddleware({ limitMs }: { limitMs: number }): Middleware {
   let worker: Worker | undefined;
   let timer: NodeJS.Timeout | undefined;
-  return asMiddleware({
+  return {
     name: "LoopGuard",
     async started() {
       if (limitMs <= 0) return;
@@ -61,5 +60,5 @@ export function loopGuardMiddleware({ limitMs }: { limitMs: number }): Middlewar
       clearInterval(timer);
       await worker?.terminate();
     },
-  });
+  };
 }

@@ -7,7 +7,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type Context, Errors, type Middleware, type ServiceBroker } from "moleculer";
 import { getField } from "#backbone/basics";
-import { asMiddleware } from "#backbone/support";
 
 /**
  * How long a starting node waits for the other nodes to confirm its services. It is this long because Moleculer needs
@@ -37,7 +36,7 @@ export const isReady = (broker: ServiceBroker): boolean => readyBrokers.has(brok
 
 export function readinessMiddleware({ joinMs = JOIN_TIMEOUT_MS } = {}): Middleware {
   let joinController: AbortController | undefined;
-  return asMiddleware({
+  return {
     name: "Readiness",
     created(broker: ServiceBroker) {
       // `broker.stop` is wrapped, because Moleculer has no hook that runs before a stopping broker starts to reject
@@ -59,7 +58,7 @@ export function readinessMiddleware({ joinMs = JOIN_TIMEOUT_MS } = {}): Middlewa
     async stopping(broker: ServiceBroker) {
       readyBrokers.delete(broker);
     },
-  });
+  };
 }
 
 /**

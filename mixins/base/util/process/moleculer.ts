@@ -1,6 +1,6 @@
 /**
- * Casts our objects to Moleculer's types. The casts are needed because Moleculer's declarations allow neither
- * additional fields on a service (`this`) nor JSON Schema in `params`.
+ * Casts our objects to Moleculer's types, where its declarations reject what it runs: a mixin whose `this` has
+ * additional fields, the hook `merged`, a middleware that wraps `call` or `emit`, and JSON Schema in `params`.
  */
 import type { ActionSchema, Middleware, ServiceSchema } from "moleculer";
 

@@ -6,7 +6,6 @@
 import type { Middleware, ServiceBroker } from "moleculer";
 import { mongooseEnabledClients } from "../../../base/mongo/scope.ts";
 import { SetupError } from "../../../base/util/errors/setup-error.ts";
-import { asMiddleware } from "../../../base/util/process/moleculer.ts";
 import { getField } from "../../../base/util/values/get-field.ts";
 import { redirectCollections } from "./collections.ts";
 import { rejectDriverWrites } from "./driver-writes.ts";
@@ -51,7 +50,7 @@ export function mongooseTransactions(instance: { version: string }): Middleware 
     restoreDocuments(mongoose);
     rejectDriverWrites(mongoose, isMongooseClient);
   }
-  return asMiddleware({
+  return {
     name: "MongooseTransactions",
     created({ backbone }: ServiceBroker) {
       if (!backbone)
@@ -69,5 +68,5 @@ export function mongooseTransactions(instance: { version: string }): Middleware 
         pendingConnections.map((connection) => connection.asPromise()),
       );
     },
-  });
+  };
 }
