@@ -8,14 +8,13 @@ import type { PayloadOf } from "#shared/contract";
 import { fillReason, REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import { findActiveDanger } from "./danger.ts";
+import type { ContractorWork, TicketDoc } from "./model.ts";
+import { DONE_STATUSES, FINAL_STATUSES } from "./states.ts";
 import {
   applyAutomaticChange,
-  type ContractorWork,
   recordFirstResponse,
   type StatusChange,
-  type TicketDoc,
-} from "./model.ts";
-import { DONE_STATUSES, FINAL_STATUSES } from "./states.ts";
+} from "./transitions.ts";
 
 type JobStatusChange = Pick<
   PayloadOf<"job.status_changed">,

@@ -7,12 +7,8 @@ import { aggregateOf } from "#shared/fields";
 import type { AttachmentDoc } from "./attachments.ts";
 import { reportedTextFields } from "./contract-events.ts";
 import { findAlarmDanger } from "./danger.ts";
-import {
-  belongsToBuilding,
-  type CommentDoc,
-  hasDifferentVisit,
-  type TicketDoc,
-} from "./model.ts";
+import { hasDifferentVisit } from "./edits.ts";
+import { belongsToBuilding, type CommentDoc, type TicketDoc } from "./model.ts";
 import type { ClockName } from "./sla.ts";
 
 const buildTicketFields = (ticket: TicketDoc) => ({

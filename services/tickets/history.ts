@@ -8,7 +8,8 @@ import { newId, typedKeys } from "#backbone/basics";
 import type { Names } from "#shared/directory/names";
 import { declareCollection } from "#shared/mongo/collection";
 import { translateReason } from "#shared/reasons";
-import type { TicketChanges, TicketDoc } from "./model.ts";
+import type { TicketChanges } from "./edits.ts";
+import type { TicketDoc } from "./model.ts";
 
 export const history = declareCollection<HistoryDoc>("history");
 

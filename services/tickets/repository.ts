@@ -10,12 +10,10 @@ import { buildHistoryEntry, type ChangeCause, history } from "./history.ts";
 import {
   buildReplyMark,
   type CommentDoc,
-  canReadDuplicates,
-  canSee,
-  canWorkOn,
   listAwaitingIds,
   type TicketDoc,
 } from "./model.ts";
+import { canReadDuplicates, canSee, canWorkOn } from "./rights.ts";
 import { FINAL_STATUSES } from "./states.ts";
 
 export const TICKETS = "tickets";

@@ -4,11 +4,12 @@
  */
 import type { Tx } from "#backbone";
 import { publishAssigned, publishStatusChange, publishUpdated } from "./events.ts";
-import { applyAutomaticChange, type TicketDoc, unmerge } from "./model.ts";
+import type { TicketDoc } from "./model.ts";
 import { loadActiveDuplicates, saveTicket } from "./repository.ts";
 import { FINAL_STATUSES } from "./states.ts";
 import { findStandIns } from "./teams/team.ts";
 import { setTimers } from "./timers.ts";
+import { applyAutomaticChange, unmerge } from "./transitions.ts";
 import { hasLostVisit, publishCancelledVisit } from "./visit.ts";
 
 const SYSTEM_ACTOR_ID = "system:tickets";

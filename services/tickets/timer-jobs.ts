@@ -14,16 +14,16 @@ import {
   escalate,
 } from "./hours/escalate.ts";
 import { buildDefaultSettings, serviceSettings } from "./hours/service.ts";
-import {
-  AUTO_CLOSE_DAYS,
-  applyAutomaticChange,
-  type StatusChange,
-  type TicketDoc,
-} from "./model.ts";
+import type { TicketDoc } from "./model.ts";
 import { saveTicket, tickets } from "./repository.ts";
 import { isRunning } from "./sla.ts";
 import { handleStatusChange } from "./status-effects.ts";
 import type { SlaTimer, StatusTimer } from "./timers.ts";
+import {
+  AUTO_CLOSE_DAYS,
+  applyAutomaticChange,
+  type StatusChange,
+} from "./transitions.ts";
 
 const SYSTEM_ACTOR_ID = "system:tickets";
 

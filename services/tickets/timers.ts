@@ -4,8 +4,9 @@
 
 import type { NewJob, Tx } from "#backbone";
 import { DAY_MS, later } from "#backbone/basics";
-import { AUTO_CLOSE_DAYS, type TicketDoc } from "./model.ts";
+import type { TicketDoc } from "./model.ts";
 import { CLOCKS, type ClockName, isRunning } from "./sla.ts";
+import { AUTO_CLOSE_DAYS } from "./transitions.ts";
 
 export interface StatusTimer {
   ticketId: string;

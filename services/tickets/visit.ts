@@ -5,8 +5,9 @@
 import type { Tx } from "#backbone";
 import { revise } from "#shared/revise";
 import { getUnfinishedIndexName } from "./desk/indexes.ts";
+import { hasDifferentVisit } from "./edits.ts";
 import { publishUpdated } from "./events.ts";
-import { hasDifferentVisit, lacksResident, type TicketDoc } from "./model.ts";
+import { lacksResident, type TicketDoc } from "./model.ts";
 import { loadActiveDuplicates, saveTicket, tickets } from "./repository.ts";
 
 /**

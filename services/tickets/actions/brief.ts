@@ -2,8 +2,8 @@ import { DAY_MS, later, NotFoundError } from "#backbone/basics";
 import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { createIdLoader } from "#shared/mongo/by-id";
-import { AUTO_CLOSE_DAYS } from "../model.ts";
 import { buildFilterWithDuplicates, comments, tickets } from "../repository.ts";
+import { AUTO_CLOSE_DAYS } from "../transitions.ts";
 
 /**
  * Returns a text with its author, or null if there is no author. So the text of somebody who has deleted their account

@@ -14,11 +14,12 @@ import {
   MAX_ATTACHMENTS,
   viewAttachment,
 } from "../attachments.ts";
+import { attach } from "../edits.ts";
 import { TooManyAttachmentsError } from "../errors.ts";
 import { publishReply } from "../merging/comments.ts";
-import { attach, canWorkOn } from "../model.ts";
 import { isPhotoReply, updateAwaitsReply } from "../reply-mark.ts";
 import { changeTicket, loadVisibleTicket } from "../repository.ts";
+import { canWorkOn } from "../rights.ts";
 
 /**
  * Attaches a file to a ticket. The file is stored first, because GridFS does not support transactions. A transaction

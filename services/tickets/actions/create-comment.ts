@@ -4,16 +4,13 @@ import { toReportedDanger } from "#shared/danger/kinds";
 import { implement } from "#shared/domain/implement";
 import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
 import { detectDangers } from "../danger.ts";
+import { comment as decide } from "../edits.ts";
 import { sendComment } from "../merging/comments.ts";
-import {
-  type CommentDoc,
-  canWorkOn,
-  comment as decide,
-  type TicketDoc,
-} from "../model.ts";
+import type { CommentDoc, TicketDoc } from "../model.ts";
 import { loadNamesByTicketId } from "../names.ts";
 import { updateAwaitsReply } from "../reply-mark.ts";
 import { changeTicket, comments } from "../repository.ts";
+import { canWorkOn } from "../rights.ts";
 import { viewComment } from "../views.ts";
 
 export const createComment = implement("tickets.createComment", async (context) => {

@@ -5,9 +5,10 @@ import { attachments, FILE_LINK_PATH } from "../attachments.ts";
 import { views } from "../desk/views.ts";
 import { buildReporterFilter, redactHistoryEntry } from "../former-reporter.ts";
 import { collectNameIds, history, viewHistoryEntry } from "../history.ts";
-import { canWorkOn, NOT_FOR_BUILDING } from "../model.ts";
+import { NOT_FOR_BUILDING } from "../model.ts";
 import { loadTicketNames } from "../names.ts";
 import { comments, tickets } from "../repository.ts";
+import { canWorkOn } from "../rights.ts";
 import { viewComment, viewTicket } from "../views.ts";
 
 const oldestFirst = { sort: { _id: 1 } } as const;

@@ -2,8 +2,9 @@ import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { loadDuplicateJobsOf } from "../merging/duplicate-jobs.ts";
 import { loadDuplicates } from "../merging/load-duplicates.ts";
-import { canReadDuplicates, canWorkOn, type TicketDoc } from "../model.ts";
+import type { TicketDoc } from "../model.ts";
 import { loadTicketNames } from "../names.ts";
+import { canReadDuplicates, canWorkOn } from "../rights.ts";
 import { viewTicket } from "../views.ts";
 
 export const get = implement("tickets.get", async (context) => {

@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { rate as decide } from "../model.ts";
+import { rate as decide } from "../edits.ts";
 import { loadNamesByTicketId } from "../names.ts";
 import { changeTicket } from "../repository.ts";
 import { loadTicketView } from "../views.ts";

@@ -6,16 +6,12 @@ import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
 import { detectDangers, findActiveDanger, hasOwnDanger } from "../danger.ts";
 import { DangerOpenError } from "../errors.ts";
 import { publishReply } from "../merging/comments.ts";
-import {
-  type CommentDoc,
-  transition as decide,
-  parseStatusChange,
-  type TicketDoc,
-} from "../model.ts";
+import type { CommentDoc, TicketDoc } from "../model.ts";
 import { loadNamesByTicketId } from "../names.ts";
 import { updateAwaitsReply } from "../reply-mark.ts";
 import { changeTicket, comments } from "../repository.ts";
 import { handleStatusChange } from "../status-effects.ts";
+import { transition as decide, parseStatusChange } from "../transitions.ts";
 import { loadTicketView } from "../views.ts";
 
 export const transition = implement("tickets.transition", async (context) => {

@@ -5,10 +5,11 @@ import { toReportedDanger } from "#shared/danger/kinds";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
 import { detectDangers } from "../danger.ts";
+import { update as decide, type TicketChanges } from "../edits.ts";
 import { ReadersUnclearError } from "../errors.ts";
 import { publishUpdated } from "../events.ts";
 import { getLeavingTime } from "../former-reporter.ts";
-import { update as decide, type TicketChanges, type TicketDoc } from "../model.ts";
+import type { TicketDoc } from "../model.ts";
 import { loadTicketNames } from "../names.ts";
 import { buildLeavingFields, loadHomeIds } from "../reporter-home.ts";
 import {

@@ -7,9 +7,9 @@ import { save } from "#shared/mongo/save";
 import { fillReason, REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import { IncidentResolvedError } from "../errors.ts";
-import { applyAutomaticChange } from "../model.ts";
 import { saveTicket, tickets } from "../repository.ts";
 import { handleStatusChange } from "../status-effects.ts";
+import { applyAutomaticChange } from "../transitions.ts";
 import { type IncidentDoc, incidents } from "./incident.ts";
 
 interface IncidentChangeRequest {

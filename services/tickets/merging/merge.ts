@@ -13,15 +13,10 @@ import {
   MergeIntoItselfError,
   TicketFinalError,
 } from "../errors.ts";
-import {
-  applyAutomaticChange,
-  buildReplyMark,
-  listAwaitingIds,
-  recordFirstResponse,
-  type TicketDoc,
-} from "../model.ts";
+import { buildReplyMark, listAwaitingIds, type TicketDoc } from "../model.ts";
 import { type ClockName, type Priority, pauseClock, type SlaClock } from "../sla.ts";
 import { ACTIVE_STATUSES, FINAL_STATUSES } from "../states.ts";
+import { applyAutomaticChange, recordFirstResponse } from "../transitions.ts";
 
 /**
  * The maximum number of duplicates of one ticket. It is limited because they all change in the main ticket's

@@ -3,17 +3,10 @@
 import { describe, expect, it } from "@jest/globals";
 import * as fc from "fast-check";
 import type { Actor } from "#shared/actor";
-import {
-  assign,
-  canSee,
-  comment,
-  listAllowedStatuses,
-  newTicket,
-  rate,
-  type StatusChange,
-  transition,
-  update,
-} from "../../../services/tickets/model.ts";
+import { assign, comment, rate, update } from "../../../services/tickets/edits.ts";
+import { newTicket } from "../../../services/tickets/model.ts";
+import { canSee, listAllowedStatuses } from "../../../services/tickets/rights.ts";
+import { type StatusChange, transition } from "../../../services/tickets/transitions.ts";
 import {
   all,
   asked,

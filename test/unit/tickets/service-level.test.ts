@@ -2,13 +2,13 @@
 
 import { describe, expect, it } from "@jest/globals";
 import * as fc from "fast-check";
+import { assign } from "../../../services/tickets/edits.ts";
+import type { TicketDoc } from "../../../services/tickets/model.ts";
+import { listAllowedStatuses } from "../../../services/tickets/rights.ts";
 import {
   applyAutomaticChange,
-  assign,
-  listAllowedStatuses,
-  type TicketDoc,
   transition,
-} from "../../../services/tickets/model.ts";
+} from "../../../services/tickets/transitions.ts";
 import {
   all,
   full,

@@ -1,7 +1,7 @@
 import { implement } from "#shared/domain/implement";
 import { handleAssignment } from "../../assignment.ts";
+import { assign } from "../../edits.ts";
 import { AssigneeNotStaffError } from "../../errors.ts";
-import { assign } from "../../model.ts";
 import { tickets } from "../../repository.ts";
 import { isAssignable } from "../../works-for.ts";
 import { changeMany } from "../bulk.ts";

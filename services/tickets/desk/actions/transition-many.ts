@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
-import { parseStatusChange, transition } from "../../model.ts";
 import { handleStatusChange } from "../../status-effects.ts";
+import { parseStatusChange, transition } from "../../transitions.ts";
 import { changeMany } from "../bulk.ts";
 
 export const transitionMany = implement(

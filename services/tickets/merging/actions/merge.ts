@@ -4,6 +4,7 @@ import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { fillReason, REASONS } from "#shared/reasons";
 import { copyAssigneeToDuplicates } from "../../assignment.ts";
+import { hasDifferentVisit } from "../../edits.ts";
 import { TooManyFollowersError } from "../../errors.ts";
 import {
   publishAssigned,
@@ -12,7 +13,7 @@ import {
   publishUpdated,
 } from "../../events.ts";
 import type { ChangeCause } from "../../history.ts";
-import { hasDifferentVisit, type TicketDoc } from "../../model.ts";
+import type { TicketDoc } from "../../model.ts";
 import { loadTicketNames } from "../../names.ts";
 import { saveTicket, tickets, tickets as ticketsIn } from "../../repository.ts";
 import { FINAL_STATUSES } from "../../states.ts";
