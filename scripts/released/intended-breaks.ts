@@ -20,6 +20,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
     (place) =>
       `${place}: pattern changed from "^([0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}:(sold|joint|bought|left)(,|$))+$" to "^([0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}:(sold|joint|bought|left|new)(,|$))+$"`,
   ),
+  "No danger or ticket ends unseen": [],
   "A session alone deletes no account, and makes no key or webhook": [],
   "A bank entry that may be booked already waits": [],
   "A retired building rejects writes": ["error WORKPLACE_RETIRED: it was removed"],

@@ -35,6 +35,7 @@ export const REASONS = {
   merged: "Merged into ticket {value}.",
   mergedDuplicates: "Merged duplicates: {value}.",
   incident: "Incident: {value}",
+  falseAlarm: "It was a false alarm.",
   assigneeLeft: "The assignee no longer works for the building.",
   assigneeDeleted: "The assignee has deleted the account.",
   serviceChanged: "The building's service hours or targets have changed.",

@@ -1,6 +1,6 @@
 /**
  * Handles a reported danger, in the same transaction that stores the report. The staff are alerted, and the ticket
- * stays urgent until they lower its priority. A deferred or resolved ticket is reopened too.
+ * stays urgent until they declare a false alarm. A deferred or resolved ticket is reopened too.
  */
 import type { Tx } from "#backbone";
 import type { Actor } from "#shared/actor";

@@ -35,12 +35,11 @@ export async function handleAssignment(
  */
 export async function copyAssigneeToDuplicates(
   tx: Tx<"tickets">,
-  { _id, assigneeId, teamId = null }: TicketDoc,
+  { _id, assigneeId, teamId }: TicketDoc,
   actorId: string,
 ): Promise<void> {
   for (const duplicate of await loadActiveDuplicates(tx, _id)) {
-    if (duplicate.assigneeId === assigneeId && (duplicate.teamId ?? null) === teamId)
-      continue;
+    if (duplicate.assigneeId === assigneeId && duplicate.teamId === teamId) continue;
     const updatedDuplicate = revise(duplicate, tx.now, { assigneeId, teamId });
     await saveTicket(tx, duplicate, updatedDuplicate, { actorId });
   }

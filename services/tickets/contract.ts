@@ -11,6 +11,7 @@ import {
   exportPerson,
   Id,
   nullable,
+  oneOf,
   Time,
   text,
 } from "#shared/fields";
@@ -199,6 +200,30 @@ export const tickets = defineContract({
       result: TicketSchema,
       rest: command("/tickets/{id}/assign"),
     }),
+    declareFalseAlarm: action({
+      summary:
+        "End the danger of a ticket and of its duplicates as a false alarm, and tell their reporters",
+      access: "staff",
+      params: {
+        id: Id,
+        message: described(Reason, "What the reporters are told, as a comment."),
+        priority: Type.Optional(
+          described(
+            oneOf("low", "normal", "high"),
+            "The new priority. The default is `normal`.",
+          ),
+        ),
+        resolve: Type.Optional(
+          Type.Boolean({
+            description:
+              "If true, the ticket is resolved too, and `message` is its resolution.",
+          }),
+        ),
+        toFormerReporter,
+      },
+      result: TicketSchema,
+      rest: command("/tickets/{id}/false-alarm"),
+    }),
     createAttachment: action({
       summary:
         "Attach a picture, video or PDF of up to 10 MB, as the body or as the only file of a form (multipart/form-data)",
@@ -368,7 +393,7 @@ export const tickets = defineContract({
     }),
     transition: action({
       summary:
-        "Change the status of a ticket. `resolved` requires a resolution, `deferred` requires deferUntil, `cancelled` and reopening require a reason. `isEmergency` counts only for `open`",
+        "Change the status of a ticket. `resolved` requires a resolution, `deferred` requires deferUntil, `cancelled` and reopening require a reason. `isEmergency` counts only for `open`, and for a reporter's `cancelled`",
       access: "user",
       params: { id: Id, ...statusChangeParams, isEmergency, keepDangerOpen: IgnoredFlag },
       result: TicketSchema,

@@ -6,9 +6,10 @@ import { getDangerAdvice } from "#shared/danger/advice";
 import { type Danger, type DetectedDanger, toReportedDanger } from "#shared/danger/kinds";
 import { recogniseDangers } from "#shared/danger/recognise";
 import { revise } from "#shared/revise";
+import { DangerUnconfirmedError } from "./errors.ts";
 import type { TicketDoc } from "./model.ts";
 import type { DangerAdvice } from "./schemas.ts";
-import { reprioritise } from "./sla.ts";
+import { recalculate } from "./sla.ts";
 import { DONE_STATUSES } from "./states.ts";
 
 export const detectDangers = ({
@@ -46,7 +47,7 @@ export type Alarm = Pick<TicketDoc, "dangers" | "toldDanger" | "isAlarmWithheld"
 
 /**
  * Returns the alarm for those detected dangers that are new for this ticket, or undefined if none is new. A kind of
- * danger normally causes only one alarm. So if staff have lowered the ticket's priority, detecting the same kind again
+ * danger normally causes only one alarm. So after a false alarm, detecting the same kind again
  * does not make it urgent.
  */
 export function findNewDanger(
@@ -90,7 +91,6 @@ export const declareEmergency = (
 });
 
 export function applyAlarm(ticket: TicketDoc, alarm: Alarm, now: Date): TicketDoc {
-  const { sla, priority, calendar, targets } = ticket;
   return revise(ticket, now, {
     ...alarm,
     // `dangerAt` is when the danger was first reported. It is kept if the same danger is still active, so that staff
@@ -99,10 +99,7 @@ export function applyAlarm(ticket: TicketDoc, alarm: Alarm, now: Date): TicketDo
     isDangerInherited: false,
     isReopenedWithoutAlarm: false,
     priority: "urgent",
-    sla:
-      priority === "urgent"
-        ? sla
-        : reprioritise(sla, priority, "urgent", calendar, now, targets),
+    sla: recalculate(ticket, { priority: "urgent" }, now),
   });
 }
 
@@ -120,7 +117,7 @@ export function canAiRaiseAlarm(ticket: TicketDoc, writtenAt: Date): boolean {
 
 /**
  * Returns the ticket's danger while it is active. A danger ends when the ticket is resolved, closed or cancelled, or
- * when staff lower its priority.
+ * when staff declare a false alarm, which lowers its priority.
  */
 export const findActiveDanger = (ticket: TicketDoc): Danger | undefined =>
   ticket.priority === "urgent" && !DONE_STATUSES.includes(ticket.status)
@@ -129,6 +126,20 @@ export const findActiveDanger = (ticket: TicketDoc): Danger | undefined =>
 
 export const hasOwnDanger = (ticket: TicketDoc): boolean =>
   findActiveDanger(ticket) !== undefined && !ticket.isDangerInherited;
+
+/**
+ * Checks a step that takes many tickets off the desk, among which a danger is easily overlooked.
+ * @param dangerIds the tickets whose danger the caller has seen
+ * @throws DangerUnconfirmedError if the ticket has a danger, and is not among them
+ */
+export function checkDangerSeen(
+  ticket: TicketDoc,
+  dangerIds: readonly string[] = [],
+): void {
+  const danger = findActiveDanger(ticket);
+  if (danger && !dangerIds.includes(ticket._id))
+    throw new DangerUnconfirmedError(ticket.number, danger);
+}
 
 export const getDangerReportTime = (ticket: TicketDoc): Date =>
   ticket.dangerAt ?? ticket.createdAt;

@@ -3,8 +3,10 @@
 import { type Actor, isStaffOf } from "#shared/actor";
 import type { ParamsOf } from "#shared/contract";
 import { revise } from "#shared/revise";
+import { findActiveDanger } from "./danger.ts";
 import {
   AlreadyRatedError,
+  FalseAlarmNeededError,
   NotRateableError,
   NotReporterError,
   NotYourStepError,
@@ -13,7 +15,7 @@ import {
   VisitInPastError,
 } from "./errors.ts";
 import type { TicketDoc, Visibility } from "./model.ts";
-import { reprioritise } from "./sla.ts";
+import { type Priority, recalculate } from "./sla.ts";
 import { FINAL_STATUSES } from "./states.ts";
 import { recordFirstResponse } from "./transitions.ts";
 
@@ -27,7 +29,7 @@ export type TicketChanges = Partial<
 /**
  * Returns the ticket after an edit. A reporter may change only the title and description, and only while the ticket is
  * open.
- * @throws TicketFinalError, NotYourStepError, TicketResolvedError, VisitInPastError
+ * @throws TicketFinalError, NotYourStepError, FalseAlarmNeededError, TicketResolvedError, VisitInPastError
  */
 export function update(
   ticket: TicketDoc,
@@ -44,22 +46,22 @@ export function update(
     if (ticket.status !== "open")
       throw new NotYourStepError("change a ticket that is being worked on");
   }
+  const { priority } = changes;
+  if (priority && priority !== "urgent" && findActiveDanger(ticket))
+    throw new FalseAlarmNeededError();
   const respondedTicket = applyVisitChange(ticket, changes, now);
-  const { priority = ticket.priority } = changes;
-  const sla = reprioritise(
-    respondedTicket.sla,
-    ticket.priority,
-    priority,
-    ticket.calendar,
-    now,
-    ticket.targets,
-  );
-  return revise(respondedTicket, now, {
-    ...changes,
-    sla: priority === ticket.priority ? respondedTicket.sla : sla,
-    ...(changes.priority && { prioritisedAt: now }),
-  });
+  return priority
+    ? { ...prioritise(respondedTicket, priority, now), ...changes }
+    : revise(respondedTicket, now, changes);
 }
+
+/** Returns the ticket with a priority that staff have chosen. Below `urgent`, it has no danger. */
+export const prioritise = (ticket: TicketDoc, priority: Priority, now: Date): TicketDoc =>
+  revise(ticket, now, {
+    priority,
+    prioritisedAt: now,
+    sla: recalculate(ticket, { priority }, now),
+  });
 
 /**
  * Checks a new visit time, and counts it as the staff's response to the reporter. Returns the ticket unchanged if no

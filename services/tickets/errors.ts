@@ -12,6 +12,19 @@ export const DangerOpenError = conflict(
   "DANGER_OPEN",
   "A reported danger has reopened the ticket, so only the staff can close it. If the danger is over, say so in a comment.",
 );
+export const FalseAlarmNeededError = conflict(
+  "FALSE_ALARM_NEEDED",
+  "The ticket reports a danger, so it stays urgent. If there is none, declare a false alarm with POST /tickets/{id}/false-alarm.",
+);
+export const NoDangerError = conflict(
+  "NO_DANGER",
+  "The ticket has no danger, so there is no alarm to end.",
+);
+export const DangerUnconfirmedError = conflict(
+  "DANGER_UNCONFIRMED",
+  (number: number, danger: string) =>
+    `Ticket ${number} reports a danger (${danger}), which this step would take off the desk. To confirm that, add its id to dangerIds.`,
+);
 export const ReadersUnclearError = invalid(
   "READERS_UNCLEAR",
   (question: string) => `A reporter has moved out. ${question}`,
@@ -86,6 +99,11 @@ export const MergedAlreadyError = conflict(
   "MERGED_ALREADY",
   (number: number, into: number) =>
     `Ticket ${number} is itself a duplicate of ticket ${into}. Merge the duplicates into that one.`,
+);
+export const MergeUnclearError = conflict(
+  "MERGE_UNCLEAR",
+  (number: number) =>
+    `Ticket ${number} is resolved, but not all its new duplicates are. Send resolveDuplicates as true to resolve them, or as false to reopen it.`,
 );
 export const TooManyFollowersError = conflict(
   "TOO_MANY_DUPLICATES",

@@ -8,7 +8,7 @@ import type { AttachmentDoc } from "./attachments.ts";
 import { reportedTextFields } from "./contract-events.ts";
 import { findAlarmDanger } from "./danger.ts";
 import { hasDifferentVisit } from "./edits.ts";
-import { belongsToBuilding, type CommentDoc, type TicketDoc } from "./model.ts";
+import type { CommentDoc, TicketDoc } from "./model.ts";
 import type { ClockName } from "./sla.ts";
 
 const buildTicketFields = (ticket: TicketDoc) => ({
@@ -25,7 +25,7 @@ const buildTicketFields = (ticket: TicketDoc) => ({
 export const pickReporterAndTitle = (ticket: TicketDoc) => ({
   reporterId: ticket.reporterId,
   ...(ticket.reporterId !== null && { title: ticket.title }),
-  ...(belongsToBuilding(ticket) && { isForCaller: true }),
+  ...(ticket.isForBuilding && { isForCaller: true }),
 });
 
 function buildContentFields(ticket: TicketDoc) {
@@ -42,7 +42,7 @@ function buildContentFields(ticket: TicketDoc) {
     category,
     priority,
     ...textFields,
-    ...(belongsToBuilding(ticket) && { isForCaller: true }),
+    ...(ticket.isForBuilding && { isForCaller: true }),
     ...(ticket.deniedDangers && { isDangerDenied: true }),
   };
 }
@@ -62,7 +62,7 @@ export function publishCreated(
       ...buildContentFields(ticket),
       dueAt: ticket.sla.solution.dueAt.toISOString(),
       watcherIds,
-      teamId: ticket.teamId ?? null,
+      teamId: ticket.teamId,
       ...(danger && (isEmergency(danger) ? { emergency: danger } : { danger })),
     },
     aggregateOf(ticket),

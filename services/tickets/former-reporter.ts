@@ -16,14 +16,9 @@ const isOnlyReporter = (reader: Reader, ticket: TicketDoc): boolean =>
 export const isFormerReporter = (reader: Reader, ticket: TicketDoc): boolean =>
   ticket.reporterLeft && isOnlyReporter(reader, ticket);
 
-/**
- * Returns when the ticket's reporter moved out, or undefined if they have not. Release 1.9.0 has stored only the time of
- * its last check, which ran at the move-out.
- */
+/** Returns when the ticket's reporter moved out, or undefined if they have not. */
 export const getLeavingTime = (ticket: TicketDoc): Date | undefined =>
-  ticket.reporterLeft && ticket.reporterId
-    ? (ticket.reporterLeftAt ?? ticket.residencyCheckedAt)
-    : undefined;
+  (ticket.reporterLeft && ticket.reporterId && ticket.reporterLeftAt) || undefined;
 
 /** Returns the periods whose texts are kept from the reader. The last one has no end while the reporter is away. */
 function listAbsences(reader: Reader, ticket: TicketDoc): { from: Date; to?: Date }[] {

@@ -1,14 +1,10 @@
 import type { Db } from "mongodb";
 import { DAY_S } from "#backbone/basics";
-import { dropIndexes } from "#backbone/support";
 import { alarms } from "./alarm-limit.ts";
 import { attachments } from "./attachments.ts";
 import { deskIndexes } from "./desk/indexes.ts";
 import { history } from "./history.ts";
 import { comments, tickets } from "./repository.ts";
-
-/** Indexes from earlier releases, which are dropped because `deskIndexes` replace them. */
-const OLD_INDEXES = ["buildingId_1_status_1__id_-1"];
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -34,5 +30,4 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { authorId: 1 } },
     ]),
   ]);
-  await dropIndexes(tickets(db), OLD_INDEXES);
 }

@@ -1,5 +1,6 @@
-/** The types of tickets and comments, and the fields of a new ticket. */
+/** The types of tickets and comments, and the fields with which they begin. */
 
+import { newId } from "#backbone/basics";
 import type { Calendar } from "#shared/business-time";
 import type { ParamsOf } from "#shared/contract";
 import type { Danger } from "#shared/danger/kinds";
@@ -50,12 +51,15 @@ export interface TicketDoc extends ResourceDoc {
   /** How the ticket was reported, such as by phone. */
   source: Source;
   /** The member of staff who created the ticket on behalf of a resident. */
-  recordedById?: string | null;
-  caller?: Caller | null;
-  /** Whether staff have recorded the ticket for the building. Read it with `belongsToBuilding`. */
+  recordedById: string | null;
+  caller: Caller | null;
+  /**
+   * True if a member of staff has recorded the ticket for a caller, or about a place where they don't live. The member
+   * of staff is then stored as the reporter, but does not get a reporter's access to the ticket.
+   */
   isForBuilding?: boolean;
   /** The team that is responsible for the ticket. */
-  teamId?: string | null;
+  teamId: string | null;
   assigneeId: string | null;
   category: Category;
   priority: Priority;
@@ -70,11 +74,8 @@ export interface TicketDoc extends ResourceDoc {
    * or cancelled.
    */
   calendar: Calendar;
-  /**
-   * The service hours that the building allows for the first response and the solution. If it is absent, the defaults
-   * apply.
-   */
-  targets?: Targets;
+  /** The service hours that the building allows for the first response and the solution. */
+  targets: Targets;
   sla: Sla;
   /** When the status last changed. */
   stepAt: Date;
@@ -97,7 +98,7 @@ export interface TicketDoc extends ResourceDoc {
   hasWrittenSinceLeaving?: boolean;
   /** The units out of which the reporter has moved since the ticket was created. */
   formerUnitIds?: string[];
-  /** When `reporterLeft` was last compared with the reporter's residencies. It is absent in tickets from earlier releases. */
+  /** When `reporterLeft` was last compared with the reporter's residencies. Only migrations read it. */
   residencyCheckedAt?: Date;
   /**
    * The marketplace job in which a provider works on the ticket. It is absent if there never was a job, and null if the
@@ -105,9 +106,9 @@ export interface TicketDoc extends ResourceDoc {
    */
   work?: ContractorWork | null;
   /** The main ticket, if this ticket was merged into another as a duplicate. */
-  mergedInto?: { id: string; number: number } | null;
+  mergedInto: { id: string; number: number } | null;
   /** The incident that caused the problem. */
-  incident?: { id: string; title: string } | null;
+  incident: { id: string; title: string } | null;
   /** The time at which the staff have promised to visit. */
   visitAt?: Date | null;
   /** True if the reporter of the ticket or of one of its duplicates has written and has had no answer. */
@@ -133,28 +134,17 @@ export interface ContractorWork {
   jobId: string;
   /** The user who does the work, or null if that user has deleted their account. */
   contractorId: string | null;
-  /**
-   * True while the job is neither completed nor cancelled. In tickets from earlier releases, it is absent until a
-   * background job has asked the marketplace.
-   */
-  isOpen?: boolean;
+  /** True while the job is neither completed nor cancelled. */
+  isOpen: boolean;
   /** The job's version in the last handled event. Events with the same or a lower version are ignored. */
   version: number;
 }
 
-/**
- * Returns true if a member of staff has recorded the ticket for a caller, or about a place where they don't live. The
- * member of staff is then stored as the reporter, but does not get a reporter's access to the ticket.
- */
-export const belongsToBuilding = (ticket: TicketDoc): boolean =>
-  Boolean(ticket.isForBuilding || (ticket.caller && !ticket.recordedById));
-export const NOT_FOR_BUILDING = {
-  $nor: [{ isForBuilding: true }, { caller: { $ne: null }, recordedById: null }],
-};
+export const NOT_FOR_BUILDING = { isForBuilding: { $ne: true } };
 
 /** Returns true if no resident follows the ticket as its reporter. The unit's residents are then told of visits. */
 export const lacksResident = (ticket: TicketDoc): boolean =>
-  ticket.reporterLeft || ticket.reporterId === null || belongsToBuilding(ticket);
+  Boolean(ticket.reporterLeft || ticket.reporterId === null || ticket.isForBuilding);
 
 /**
  * The parameters of `tickets.create` that are copied into the ticket. The type is derived from the action, so a new
@@ -173,7 +163,7 @@ export type NewTicket = Pick<
  * dangers.
  */
 export interface TicketOrigin
-  extends Pick<TicketDoc, "buildingId" | "calendar">,
+  extends Pick<TicketDoc, "buildingId" | "calendar" | "targets">,
     Partial<
       Pick<
         TicketDoc,
@@ -183,7 +173,6 @@ export interface TicketOrigin
         | "isForBuilding"
         | "teamId"
         | "assigneeId"
-        | "targets"
         | "dangers"
         | "toldDanger"
         | "isAlarmWithheld"
@@ -218,7 +207,7 @@ export function newTicket(
     reason: null,
     resolution: null,
     deferUntil: null,
-    sla: startSla(priority, origin.calendar, now, origin.targets),
+    sla: startSla(priority, origin, now),
     stepAt: now,
     rating: null,
     flagged: false,
@@ -245,7 +234,7 @@ export interface CommentDoc extends ResourceDoc {
   /** Set if staff have addressed the comment to reporters who have moved out, too. */
   toFormerReporter?: true;
   /**
-   * Set if the reporter tried to cancel a ticket that reports a danger. The ticket stayed open, and this comment holds
+   * Set if the reporter tried to cancel a ticket although it, or the reason, reports a danger. The ticket stayed open, and this comment holds
    * the reporter's reason.
    */
   isWithdrawal?: true;
@@ -255,3 +244,21 @@ export interface CommentDoc extends ResourceDoc {
    */
   deniedDangers?: Danger[];
 }
+
+export const newComment = (
+  ticketId: string,
+  authorId: string,
+  body: string,
+  now: Date,
+  fields: Partial<CommentDoc>,
+): CommentDoc => ({
+  _id: newId(),
+  ticketId,
+  authorId,
+  body: body.trim(),
+  visibility: "public",
+  ...fields,
+  version: 1,
+  createdAt: now,
+  updatedAt: now,
+});

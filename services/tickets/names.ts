@@ -8,9 +8,8 @@ import { loadVisibleTicket } from "./repository.ts";
 
 export type TicketRefs = Pick<
   TicketDoc,
-  "reporterId" | "assigneeId" | "unitId" | "buildingId"
-> &
-  Partial<Pick<TicketDoc, "recordedById" | "teamId">>;
+  "reporterId" | "assigneeId" | "unitId" | "buildingId" | "recordedById" | "teamId"
+>;
 
 /**
  * Loads the names of the people, units, teams and buildings that these tickets refer to.
@@ -25,7 +24,7 @@ export const loadTicketNames = (
   loadNames(context, {
     people: [
       ...extraUserIds,
-      ...tickets.flatMap(({ reporterId, assigneeId, recordedById = null }) => [
+      ...tickets.flatMap(({ reporterId, assigneeId, recordedById }) => [
         reporterId,
         assigneeId,
         recordedById,

@@ -4,16 +4,8 @@
  */
 import type { Call, IncomingEvent, Tx } from "#backbone";
 import { getLeavingTime } from "./former-reporter.ts";
-import { belongsToBuilding, type TicketDoc } from "./model.ts";
+import type { TicketDoc } from "./model.ts";
 import { tickets } from "./repository.ts";
-
-/** Earlier releases stored only the flag, which they set when the reporter moved out of the ticket's own unit. */
-const listFormerUnitIds = ({
-  formerUnitIds = [],
-  reporterLeft,
-  unitId,
-}: TicketDoc): string[] =>
-  reporterLeft && formerUnitIds.length === 0 ? [unitId] : formerUnitIds;
 
 /**
  * Returns true if the reporter has moved out of the ticket's unit, or out of the building. For example, Ann moves from
@@ -22,7 +14,7 @@ const listFormerUnitIds = ({
  */
 function hasReporterLeft(ticket: TicketDoc, homeIds: readonly string[]): boolean {
   const { unitId, formerUnitIds = [] } = ticket;
-  if (formerUnitIds.length === 0 || belongsToBuilding(ticket)) return false;
+  if (formerUnitIds.length === 0 || ticket.isForBuilding) return false;
   return (
     homeIds.length === 0 || (formerUnitIds.includes(unitId) && !homeIds.includes(unitId))
   );
@@ -47,7 +39,7 @@ export function buildLeavingFields(
   }: { unitId?: string; leftUnitId?: string | undefined; movedAt?: Date },
 ) {
   const formerUnitIds = [
-    ...new Set([...listFormerUnitIds(ticket), ...(leftUnitId ? [leftUnitId] : [])]),
+    ...new Set([...(ticket.formerUnitIds ?? []), ...(leftUnitId ? [leftUnitId] : [])]),
   ];
   const reporterLeft = hasReporterLeft({ ...ticket, unitId, formerUnitIds }, homeIds);
   const leftAt = getLeavingTime(ticket);

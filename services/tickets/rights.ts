@@ -2,11 +2,14 @@
 
 import { worksOnJob } from "#shared/access/rights";
 import { type Actor, isPerson, isStaffOf } from "#shared/actor";
-import { belongsToBuilding, type TicketDoc } from "./model.ts";
+import type { TicketDoc } from "./model.ts";
 import { type TicketStatus, ticketStates } from "./states.ts";
 
+export const isStaffFor = (actor: Actor, ticket: TicketDoc): boolean =>
+  isStaffOf(actor, ticket.buildingId);
+
 export const canSee = (actor: Actor, ticket: TicketDoc): boolean =>
-  (isPerson(actor, ticket.reporterId) && !belongsToBuilding(ticket)) ||
+  (isPerson(actor, ticket.reporterId) && !ticket.isForBuilding) ||
   isStaffOf(actor, ticket.buildingId);
 
 /**

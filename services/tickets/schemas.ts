@@ -80,7 +80,7 @@ export const isEmergency = Type.Optional(
       "Whether the author says that this is an emergency. If true, the staff are alerted whatever the text says. If false, this text causes no alert. If absent, the built-in rules decide from the text.",
   }),
 );
-/** A flag that nodes of 1.9.0 need for the safe behaviour, so the portal sends it. */
+/** A flag that is still accepted, because the portal of 2.0.0 sends it with a report of a danger. */
 export const IgnoredFlag = Type.Optional(
   Type.Boolean({ deprecated: true, description: "Has no effect." }),
 );
@@ -185,7 +185,13 @@ export const TicketSchema = Type.Object({
           "True if the clock is stopped, because the ticket is deferred or has ended.",
       }),
       metAt: nullable(Time),
-      breachedAt: nullable(Time),
+      breachedAt: nullable(described(Time, "When this deadline was reported as missed.")),
+      earlierBreaches: Type.Optional(
+        Type.Array(Time, {
+          description:
+            "When the deadlines that this one has replaced were reported as missed.",
+        }),
+      ),
     }),
   ),
   rating: nullable(Type.Integer()),
@@ -245,7 +251,7 @@ export const TicketSchema = Type.Object({
       },
       {
         description:
-          "The danger that has made the ticket urgent, in the reader's language. It becomes null when staff lower the priority or the ticket is resolved.",
+          "The danger that has made the ticket urgent, in the reader's language. It becomes null after a false alarm, or when the ticket is resolved or cancelled.",
       },
     ),
   ),
@@ -309,6 +315,14 @@ export const HistorySchema = Type.Object({
     Type.Object({ field: Type.String(), from: ChangedValue, to: ChangedValue }),
   ),
 });
+
+export const dangerIds = Type.Optional(
+  Type.Array(Id, {
+    maxItems: 1_000,
+    description:
+      "The tickets whose `danger` the caller has seen. This step takes no other danger off the desk.",
+  }),
+);
 
 /** The parameters of a request that changes a ticket's status. */
 export const statusChangeParams = {

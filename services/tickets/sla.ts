@@ -18,10 +18,17 @@ export interface SlaClock {
   dueAt: Date;
   /** The service time that remains, in milliseconds, while the clock is stopped. It is null while the clock runs. */
   leftMs: number | null;
+  /**
+   * The service time that the ticket has used beyond what its deadline shows, in milliseconds. For example, a ticket
+   * that becomes urgent (4 hours) after 25 hours is due now, and has an excess of 21 hours. A larger target pays it off.
+   */
+  excessMs?: number;
   /** When the response or solution happened, whether in time or late. It is null until then. */
   metAt: Date | null;
   /** When the missed deadline was reported by an event. It ensures that the event is published only once. */
   breachedAt: Date | null;
+  /** When the deadlines that this one has replaced were reported as missed. */
+  earlierBreaches?: Date[];
 }
 export type Sla = Record<ClockName, SlaClock>;
 
@@ -38,23 +45,100 @@ export const DEFAULT_TARGET_HOURS: Targets = {
   low: { first_response: 20, solution: 50 },
 };
 
-export function startSla(
+export interface ServiceLevel {
+  calendar: Calendar;
+  targets: Targets;
+}
+/** What decides a ticket's deadlines. */
+interface Terms extends ServiceLevel {
+  priority: Priority;
+}
+type Timed = Terms & { sla: Sla };
+
+const buildSla = (getClock: (name: ClockName) => SlaClock): Sla => ({
+  first_response: getClock("first_response"),
+  solution: getClock("solution"),
+});
+
+const getTargetMs = ({ targets, priority }: Terms, name: ClockName): number =>
+  targets[priority][name] * HOUR_MS;
+
+export const startSla = (
   priority: Priority,
-  calendar: Calendar,
+  { calendar, targets }: ServiceLevel,
   now: Date,
-  targets = DEFAULT_TARGET_HOURS,
-): Sla {
-  const startClock = (name: ClockName): SlaClock => ({
+): Sla =>
+  buildSla((name) => ({
     dueAt: addBusinessTime(now, targets[priority][name] * HOUR_MS, calendar),
     leftMs: null,
     metAt: null,
     breachedAt: null,
-  });
-  return {
-    first_response: startClock("first_response"),
-    solution: startClock("solution"),
-  };
+  }));
+
+export const isRunning = ({ leftMs, metAt, breachedAt }: SlaClock): boolean =>
+  leftMs === null && !metAt && !breachedAt;
+
+export const wasBreached = ({ breachedAt, earlierBreaches }: SlaClock): boolean =>
+  Boolean(breachedAt ?? earlierBreaches);
+
+/** Returns the clock with its breach stored among the earlier ones, so that its next deadline gets a timer. */
+export const retireBreach = (clock: SlaClock): SlaClock =>
+  clock.breachedAt
+    ? {
+        ...clock,
+        breachedAt: null,
+        earlierBreaches: [...(clock.earlierBreaches ?? []), clock.breachedAt],
+      }
+    : clock;
+
+/** Returns the service time until the deadline, which is negative after it. */
+const measureTimeLeft = (
+  { leftMs, dueAt }: SlaClock,
+  calendar: Calendar,
+  now: Date,
+): number =>
+  leftMs ??
+  (dueAt > now
+    ? businessTimeBetween(now, dueAt, calendar)
+    : -businessTimeBetween(dueAt, now, calendar));
+
+interface ClockChange {
+  /** Whether the clock runs afterwards. */
+  runs: boolean;
+  /** By how much the target grows. It is negative if the target shrinks. */
+  extraMs?: number;
+  newCalendar?: Calendar;
 }
+
+/**
+ * Calculates a new deadline from the stored one, and keeps the hours that the ticket has used. A missed deadline that
+ * stays missed does not move, so it is not reported twice, and its escalations go on. Any other running deadline needs a
+ * new timer.
+ */
+function moveDeadline(
+  clock: SlaClock,
+  calendar: Calendar,
+  now: Date,
+  { runs, extraMs = 0, newCalendar = calendar }: ClockChange,
+): SlaClock {
+  const oldLeftMs = measureTimeLeft(clock, calendar, now);
+  const unusedMs = oldLeftMs - (clock.excessMs ?? 0) + extraMs;
+  // After a merge, the deadline may allow more than `unusedMs`. Only a smaller target takes that time away.
+  const leftMs = Math.max(0, unusedMs, oldLeftMs + Math.min(0, extraMs));
+  const excessMs = leftMs - unusedMs;
+  if (!runs) return { ...clock, leftMs, excessMs };
+  if (clock.leftMs === null && clock.dueAt <= now && leftMs === 0)
+    return { ...clock, excessMs: measureTimeLeft(clock, newCalendar, now) - unusedMs };
+  const dueAt = addBusinessTime(now, leftMs, newCalendar);
+  return { ...retireBreach(clock), dueAt, leftMs: null, excessMs, metAt: null };
+}
+
+export const pauseClock = (clock: SlaClock, calendar: Calendar, now: Date): SlaClock =>
+  clock.leftMs === null ? moveDeadline(clock, calendar, now, { runs: false }) : clock;
+
+/** Returns a stopped clock restarted with its remaining time, also if its deadline was marked as met. */
+export const resumeClock = (clock: SlaClock, calendar: Calendar, now: Date): SlaClock =>
+  clock.leftMs === null ? clock : moveDeadline(clock, calendar, now, { runs: true });
 
 /**
  * Returns the deadline's clock stopped and marked as met, because the response or solution has happened. The remaining
@@ -67,100 +151,56 @@ export const markTargetMet = (
 ): SlaClock =>
   clock.metAt ? clock : { ...pauseClock(clock, calendar, now), metAt: now };
 
-export const pauseClock = (clock: SlaClock, calendar: Calendar, now: Date): SlaClock =>
-  clock.leftMs !== null
-    ? clock
-    : { ...clock, leftMs: businessTimeBetween(now, clock.dueAt, calendar) };
-
 /**
- * Returns the stopped clock of a deadline restarted with its remaining time. A clock whose deadline is marked as met
- * stays stopped, unless `resumeIfMet` is true.
+ * Returns a ticket's deadlines for a new priority, new targets or new service hours. For example, by default a change
+ * from `normal` (30 hours) to `high` (10 hours) leaves 20 service hours less for the solution. A resolved ticket gets
+ * its new time when it is reopened.
  */
-export function resumeClock(
-  clock: SlaClock,
-  calendar: Calendar,
-  now: Date,
-  resumeIfMet = false,
-): SlaClock {
-  if (clock.leftMs === null || (clock.metAt && !resumeIfMet)) return clock;
-  return {
-    ...clock,
-    dueAt: addBusinessTime(now, clock.leftMs, calendar),
-    leftMs: null,
-    metAt: null,
-  };
+export function recalculate(ticket: Timed, changes: Partial<Terms>, now: Date): Sla {
+  const after = { ...ticket, ...changes };
+  return buildSla((name) => {
+    const clock = ticket.sla[name];
+    const extraMs = getTargetMs(after, name) - getTargetMs(ticket, name);
+    if (extraMs === 0 && !changes.calendar) return clock;
+    const runs = clock.leftMs === null && !clock.metAt;
+    return moveDeadline(clock, ticket.calendar, now, {
+      runs,
+      extraMs,
+      newCalendar: after.calendar,
+    });
+  });
 }
 
 /**
- * Moves the deadlines by the difference between the targets of the old and the new priority. For example, by default a
- * change from `normal` (30 hours) to `high` (10 hours) leaves 20 service hours less for the solution.
+ * Returns a main ticket's deadlines after a merge: the earliest of its own and its duplicates' running ones. It counts
+ * the most hours that any of them has used, so a lower priority later gives none of them more than it would have had.
+ * @param priority the main ticket's priority after the merge
  */
-export function reprioritise(
-  sla: Sla,
-  from: Priority,
-  to: Priority,
-  calendar: Calendar,
-  now: Date,
-  targets = DEFAULT_TARGET_HOURS,
-): Sla {
-  const shiftClock = (name: ClockName): SlaClock => {
-    const clock = sla[name];
-    if (clock.metAt) return clock;
-    const overdueMs = businessTimeBetween(clock.dueAt, now, calendar);
-    const remainingMs =
-      clock.leftMs ?? businessTimeBetween(now, clock.dueAt, calendar) - overdueMs;
-    const newRemainingMs = Math.max(
-      0,
-      remainingMs + (targets[to][name] - targets[from][name]) * HOUR_MS,
-    );
-    return clock.leftMs === null
-      ? { ...clock, dueAt: addBusinessTime(now, newRemainingMs, calendar) }
-      : { ...clock, leftMs: newRemainingMs };
-  };
-  return {
-    first_response: shiftClock("first_response"),
-    solution: shiftClock("solution"),
-  };
-}
-
-export const isRunning = ({ leftMs, metAt, breachedAt }: SlaClock): boolean =>
-  leftMs === null && !metAt && !breachedAt;
-
-export interface ServiceLevel {
-  calendar: Calendar;
-  targets: Targets;
-}
-
-/**
- * Returns a ticket's deadlines recalculated for the building's new service hours or time targets. Service time that has
- * already passed still counts, and the remaining time is spread over the new service hours. Deadlines that are already
- * met or missed don't change.
- */
-export function recalculate(
-  sla: Sla,
+export const mergeDeadlines = (
+  main: Timed,
+  duplicates: readonly Timed[],
   priority: Priority,
-  before: ServiceLevel,
-  after: ServiceLevel,
   now: Date,
-): Sla {
-  const recalculateClock = (name: ClockName): SlaClock => {
-    const clock = sla[name];
-    const isMetOrMissed =
-      clock.metAt !== null ||
-      clock.breachedAt !== null ||
-      (clock.leftMs === null && clock.dueAt <= now);
-    if (isMetOrMissed) return clock;
-    const extraMs =
-      (after.targets[priority][name] - before.targets[priority][name]) * HOUR_MS;
-    const remainingMs = Math.max(
-      0,
-      (clock.leftMs ?? businessTimeBetween(now, clock.dueAt, before.calendar)) + extraMs,
+): Sla =>
+  buildSla((name) => {
+    const own = main.sla[name];
+    if (own.metAt) return own;
+    const members = [main, ...duplicates.filter(({ sla }) => sla[name].leftMs === null)];
+    const measure = (clock: SlaClock) => measureTimeLeft(clock, main.calendar, now);
+    const usedMs = Math.max(
+      ...members.map(
+        (member) =>
+          getTargetMs(member, name) -
+          measure(member.sla[name]) +
+          (member.sla[name].excessMs ?? 0),
+      ),
     );
-    if (clock.leftMs !== null) return { ...clock, leftMs: remainingMs };
-    return { ...clock, dueAt: addBusinessTime(now, remainingMs, after.calendar) };
-  };
-  return {
-    first_response: recalculateClock("first_response"),
-    solution: recalculateClock("solution"),
-  };
-}
+    const clocks = members.map(({ sla }) => sla[name]);
+    const { dueAt, breachedAt } = clocks.reduce((a, b) => (b.dueAt < a.dueAt ? b : a));
+    const clock =
+      own.leftMs !== null
+        ? { ...own, leftMs: Math.max(0, Math.min(...clocks.map(measure))) }
+        : { ...(dueAt < own.dueAt ? retireBreach(own) : own), dueAt, breachedAt };
+    const unusedMs = getTargetMs({ ...main, priority }, name) - usedMs;
+    return { ...clock, excessMs: measure(clock) - unusedMs };
+  });

@@ -70,13 +70,8 @@ async function separateDuplicate(
   duplicate: TicketDoc,
   mainTicket: TicketDoc,
 ): Promise<void> {
-  // A duplicate that an earlier release has stored may lack a later assignment, so the assignee is copied here too.
-  const assigneeId = mainTicket.assigneeId ?? duplicate.assigneeId;
-  const ticket = await reactivateTicket(
-    tx,
-    { ...duplicate, assigneeId },
-    SYSTEM_ACTOR_ID,
-  );
+  const ticket = await reactivateTicket(tx, duplicate, SYSTEM_ACTOR_ID);
+  const { assigneeId } = ticket;
   await setTimers(tx, ticket);
   const visitAt =
     ticket.visitAt && ticket.visitAt > tx.now ? ticket.visitAt.toISOString() : null;

@@ -21,6 +21,7 @@ import { ensureIncidentIndexes } from "./incidents/incident.ts";
 import { ensureIndexes } from "./indexes.ts";
 import { attachmentCleaning } from "./migrations/clean-files.ts";
 import { completeTickets } from "./migrations/complete-tickets.ts";
+import { convertTickets } from "./migrations/convert-tickets.ts";
 import { eraseCallersOfDeletedReporters } from "./migrations/erase-callers.ts";
 import { noteFormerReportersMessages } from "./migrations/former-reporters.ts";
 import { backfillJobStates, scheduleJobStateBackfill } from "./migrations/job-states.ts";
@@ -32,6 +33,7 @@ import {
 import { upgradeDesk } from "./migrations/upgrade-desk.ts";
 import { backfillAwaitsReply } from "./migrations/upgrade-reply-marks.ts";
 import { upgradeTickets } from "./migrations/upgrade-tickets.ts";
+import { watchMovedDeadlines } from "./migrations/watch-deadlines.ts";
 import { counters, TICKETS } from "./repository.ts";
 import { copyRetiredBuildings, onRetirement } from "./retired-buildings.ts";
 import { ensureTeamIndexes } from "./teams/team.ts";
@@ -66,6 +68,8 @@ export default domain(tickets, {
     scheduleRecordingCheck,
     noteFormerReportersMessages,
     attachmentCleaning.migration,
+    convertTickets,
+    watchMovedDeadlines,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(

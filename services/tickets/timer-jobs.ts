@@ -12,8 +12,8 @@ import {
   ESCALATE_JOB_KIND,
   type EscalationTimer,
   escalate,
+  loadEscalationLevels,
 } from "./hours/escalate.ts";
-import { buildDefaultSettings, serviceSettings } from "./hours/service.ts";
 import type { TicketDoc } from "./model.ts";
 import { saveTicket, tickets } from "./repository.ts";
 import { isRunning } from "./sla.ts";
@@ -89,9 +89,7 @@ export const ticketTimers = [
       sla: { ...ticket.sla, [clock]: { ...clockState, breachedAt: tx.now } },
     };
     await saveTicket(tx, ticket, after, { actorId: SYSTEM_ACTOR_ID });
-    const { escalation } =
-      (await serviceSettings(tx).findOne({ _id: ticket.buildingId })) ??
-      buildDefaultSettings(ticket.buildingId);
+    const escalation = await loadEscalationLevels(tx, ticket.buildingId);
     if ((await loadRetiredIds(tx)).includes(ticket.buildingId)) return;
     publishBreach(tx, after, clock, escalation.length > 0);
     await tx.schedule(...buildEscalationJobs(after, clock, escalation));

@@ -131,11 +131,7 @@ function applyStatusChange(
  * Returns the ticket's deadline clocks after a change of status. The clocks stop while the ticket is deferred, closed
  * or cancelled. Resolving stops the solution's clock, and reopening resumes it.
  */
-function updateClocks(
-  { sla, calendar, status }: TicketDoc,
-  to: TicketStatus,
-  now: Date,
-): Sla {
+function updateClocks({ sla, calendar }: TicketDoc, to: TicketStatus, now: Date): Sla {
   const { first_response, solution } = sla;
   if (to === "resolved")
     return { first_response, solution: markTargetMet(solution, calendar, now) };
@@ -144,10 +140,11 @@ function updateClocks(
       first_response: pauseClock(first_response, calendar, now),
       solution: pauseClock(solution, calendar, now),
     };
-  const wasResolved = status === "resolved";
   return {
-    first_response: resumeClock(first_response, calendar, now),
-    solution: resumeClock(solution, calendar, now, wasResolved),
+    first_response: first_response.metAt
+      ? first_response
+      : resumeClock(first_response, calendar, now),
+    solution: resumeClock(solution, calendar, now),
   };
 }
 

@@ -9,7 +9,7 @@ import { chooseWork } from "./contractor.ts";
 import { viewDanger, viewDeniedDanger } from "./danger.ts";
 import { getLeavingTime, redactTicket } from "./former-reporter.ts";
 import { loadDuplicateJobs } from "./merging/duplicate-jobs.ts";
-import { belongsToBuilding, type CommentDoc, type TicketDoc } from "./model.ts";
+import type { CommentDoc, TicketDoc } from "./model.ts";
 import { CommentSchema, DuplicateSchema, TicketSchema } from "./schemas.ts";
 import { CLOCKS } from "./sla.ts";
 
@@ -26,28 +26,26 @@ const viewWholeTicket = viewOf(
     unitName: names.place(ticket.unitId),
     reporterName: names.person(ticket.reporterId),
     reasonText: translateReason(ticket.reason, names.locale),
-    recordedById: ticket.recordedById ?? null,
     recordedByName: ticket.recordedById ? names.person(ticket.recordedById) : null,
-    caller: ticket.caller ?? null,
-    isForBuilding: belongsToBuilding(ticket),
-    teamId: ticket.teamId ?? null,
+    isForBuilding: ticket.isForBuilding ?? false,
     teamName: ticket.teamId ? names.place(ticket.teamId) : null,
     assigneeName: ticket.assigneeId && names.person(ticket.assigneeId),
     dueAt: ticket.sla.solution.dueAt.toISOString(),
     sla: CLOCKS.map((clock) => {
-      const { dueAt, leftMs, metAt, breachedAt } = ticket.sla[clock];
+      const { dueAt, leftMs, metAt, breachedAt, earlierBreaches } = ticket.sla[clock];
       return {
         clock,
         dueAt: dueAt.toISOString(),
         paused: leftMs !== null && !metAt,
         metAt: metAt?.toISOString() ?? null,
         breachedAt: breachedAt?.toISOString() ?? null,
+        ...(earlierBreaches && {
+          earlierBreaches: earlierBreaches.map((time) => time.toISOString()),
+        }),
       };
     }),
     visitAt: ticket.visitAt?.toISOString() ?? null,
     jobId: chooseWork([ticket, ...duplicates])?.jobId ?? null,
-    mergedInto: ticket.mergedInto ?? null,
-    incident: ticket.incident ?? null,
     danger: viewDanger(ticket, names.locale),
     ...viewDeniedDanger(ticket, names.locale),
   }),
@@ -71,7 +69,6 @@ export const viewDuplicate = viewOf(DuplicateSchema, (doc: TicketDoc, names: Nam
   unitName: names.place(doc.unitId),
   reporterName: names.person(doc.reporterId),
   reporterLeft: getLeavingTime(doc) !== undefined,
-  caller: doc.caller ?? null,
   ...viewDeniedDanger(doc, names.locale),
 }));
 

@@ -19,10 +19,7 @@ import {
 
 const toSubject = (ticketId: string) => ({ type: "ticket", id: ticketId }) as const;
 
-/**
- * Returns the ticket's number and title for a template. The title is optional, because events of earlier releases have
- * none.
- */
+/** Returns the ticket's number and title for a template. An event has no title if its reporter's account is deleted. */
 const describeTicket = ({
   payload: { number, title },
 }: {
@@ -206,7 +203,6 @@ async function notifyOfSeparation(
   const timeZone = await findTimeZone(tx, buildingId);
   await notify(tx, event, {
     to: await findResponsibleStaff(tx, { ...separated, buildingId }),
-    // A node of release 1.9.0 would fail on a template that it doesn't know.
     template: "ticket_status_changed",
     variables: {
       ...describeTicket(event),

@@ -636,6 +636,7 @@ export type Messages = {
     "notReopened": (values: { value: string | number }) => string;
     "mergedDuplicates": (values: { value: string | number }) => string;
     "incident": (values: { value: string | number }) => string;
+    "falseAlarm": string;
     "assigneeLeft": string;
     "assigneeDeleted": string;
     "serviceChanged": string;

@@ -1,4 +1,3 @@
-import { newId } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { toReportedDanger } from "#shared/danger/kinds";
 import { implement } from "#shared/domain/implement";
@@ -6,7 +5,7 @@ import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
 import { detectDangers } from "../danger.ts";
 import { comment as decide } from "../edits.ts";
 import { sendComment } from "../merging/comments.ts";
-import type { CommentDoc, TicketDoc } from "../model.ts";
+import { type CommentDoc, newComment, type TicketDoc } from "../model.ts";
 import { loadNamesByTicketId } from "../names.ts";
 import { updateAwaitsReply } from "../reply-mark.ts";
 import { changeTicket, comments } from "../repository.ts";
@@ -19,16 +18,10 @@ export const createComment = implement("tickets.createComment", async (context) 
   const dangers = detectDangers({ title: "", description: body });
   if (!isEmergency && dangers.length === 0)
     context.deps.dailyLimit.count("comments", actor, now);
-  const versionFields = { version: 1, createdAt: now, updatedAt: now };
-  const fields: CommentDoc = {
-    _id: newId(),
-    ticketId: id,
-    authorId: actor.userId,
-    body: body.trim(),
+  const fields = newComment(id, actor.userId, body, now, {
     visibility,
     ...(isEmergency === false && { deniedDangers: dangers.map(toReportedDanger) }),
-    ...versionFields,
-  };
+  });
   const names = await loadNamesByTicketId(context, id, [actor.userId]);
   return store.inTransaction(async (tx) => {
     const applyComment = (ticket: TicketDoc) => decide(ticket, visibility, actor, tx.now);

@@ -10,6 +10,7 @@ export { checkDanger } from "./check-danger.ts";
 export * from "./create.ts";
 export * from "./create-attachment.ts";
 export * from "./create-comment.ts";
+export * from "./declare-false-alarm.ts";
 export * from "./delete-attachment.ts";
 export * from "./export-person.ts";
 export * from "./get.ts";

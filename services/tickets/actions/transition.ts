@@ -1,12 +1,10 @@
-import type { Tx } from "#backbone";
-import { newId } from "#backbone/basics";
-import { type Actor, isStaffOf } from "#shared/actor";
+import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
 import { detectDangers, findActiveDanger, hasOwnDanger } from "../danger.ts";
 import { DangerOpenError } from "../errors.ts";
 import { publishReply } from "../merging/comments.ts";
-import type { CommentDoc, TicketDoc } from "../model.ts";
+import { newComment, type TicketDoc } from "../model.ts";
 import { loadNamesByTicketId } from "../names.ts";
 import { updateAwaitsReply } from "../reply-mark.ts";
 import { changeTicket, comments } from "../repository.ts";
@@ -18,58 +16,44 @@ export const transition = implement("tickets.transition", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, isEmergency, keepDangerOpen: _, ...fields } = params;
   const statusChange = parseStatusChange(fields);
-  const reason = statusChange.to === "open" && statusChange.reason;
-  const dangers = reason ? detectDangers({ title: "", description: reason }) : [];
+  const { to, reason = "" } = statusChange;
+  // The reason for closing is not checked, because it is often thanks that name the danger that is over.
+  const canAlarm = to === "open" || to === "cancelled";
+  const dangers =
+    canAlarm && reason && isEmergency !== false
+      ? detectDangers({ title: "", description: reason })
+      : [];
+  const reportsDanger = isEmergency || dangers.length > 0;
   const names = await loadNamesByTicketId(context, id);
+  function change(ticket: TicketDoc, now: Date): TicketDoc {
+    const next = decide(ticket, statusChange, actor, now);
+    if (isStaffOf(actor, ticket.buildingId)) return next;
+    if (next.reporterLeft && next.reason) next.hasWrittenSinceLeaving = true;
+    if (to === "closed" && findActiveDanger(ticket)) throw new DangerOpenError();
+    return to === "cancelled" && (reportsDanger || hasOwnDanger(ticket)) ? ticket : next;
+  }
   return store.inTransaction(async (tx) => {
-    const change = (ticket: TicketDoc): TicketDoc => {
-      const next = decide(ticket, statusChange, actor, tx.now);
-      if (isStaffOf(actor, ticket.buildingId)) return next;
-      if (next.reporterLeft && next.reason) next.hasWrittenSinceLeaving = true;
-      if (next.status === "closed" && findActiveDanger(ticket))
-        throw new DangerOpenError();
-      return next.status === "cancelled" && hasOwnDanger(ticket) ? ticket : next;
-    };
-    const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, change);
-    if (after === before) {
-      await saveWithdrawalAsComment(tx, after, statusChange.reason ?? "", actor);
-      return loadTicketView(tx, after, names);
-    }
+    const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, (ticket) =>
+      change(ticket, tx.now),
+    );
     const isStaff = isStaffOf(actor, after.buildingId);
-    await handleStatusChange(tx, before, after, actor.userId, { isByReporter: !isStaff });
-    if (isEmergency && statusChange.to === "open")
-      return loadTicketView(
-        tx,
-        await raiseDeclaredAlarm(tx, after, dangers, actor, names),
-        names,
-      );
-    if (isStaff || isEmergency === false) return loadTicketView(tx, after, names);
-    return loadTicketView(tx, await raiseAlarmIfNew(tx, after, dangers, names), names);
+    // A withdrawal leaves a danger on the desk. Its reason becomes a comment, and staff decide whether the danger is over.
+    const staysOpen = after === before;
+    if (staysOpen) {
+      const comment = newComment(id, actor.userId, reason, tx.now, {
+        isWithdrawal: true,
+      });
+      comments(tx).later.insertOne(comment);
+      await publishReply(tx, after, comment, actor);
+    } else
+      await handleStatusChange(tx, before, after, actor.userId, {
+        isByReporter: !isStaff,
+      });
+    const ticket =
+      isEmergency && (to === "open" || staysOpen)
+        ? await raiseDeclaredAlarm(tx, after, dangers, actor, names)
+        : await raiseAlarmIfNew(tx, after, isStaff ? [] : dangers, names);
+    if (staysOpen) await updateAwaitsReply(tx, ticket, actor);
+    return loadTicketView(tx, ticket, names);
   });
 });
-
-/**
- * Used when a reporter cancels a ticket that reports a danger, such as a gas leak. The ticket stays open, and the
- * reporter's reason is stored as a comment, so that staff can decide whether the danger is over.
- */
-async function saveWithdrawalAsComment(
-  tx: Tx<"tickets">,
-  ticket: TicketDoc,
-  reason: string,
-  actor: Actor,
-): Promise<void> {
-  const comment: CommentDoc = {
-    _id: newId(),
-    ticketId: ticket._id,
-    authorId: actor.userId,
-    body: reason.trim(),
-    visibility: "public",
-    isWithdrawal: true,
-    version: 1,
-    createdAt: tx.now,
-    updatedAt: tx.now,
-  };
-  comments(tx).later.insertOne(comment);
-  await publishReply(tx, ticket, comment, actor);
-  await updateAwaitsReply(tx, ticket, actor);
-}

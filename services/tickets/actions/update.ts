@@ -1,6 +1,5 @@
-import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
-import { type Actor, isStaffOf } from "#shared/actor";
+import { isStaffOf } from "#shared/actor";
 import { toReportedDanger } from "#shared/danger/kinds";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
@@ -9,15 +8,11 @@ import { update as decide, type TicketChanges } from "../edits.ts";
 import { ReadersUnclearError } from "../errors.ts";
 import { publishUpdated } from "../events.ts";
 import { getLeavingTime } from "../former-reporter.ts";
+import { lowerDuplicates } from "../merging/priorities.ts";
 import type { TicketDoc } from "../model.ts";
 import { loadTicketNames } from "../names.ts";
 import { buildLeavingFields, loadHomeIds } from "../reporter-home.ts";
-import {
-  changeTicket,
-  loadActiveDuplicates,
-  loadVisibleTicket,
-  saveTicket,
-} from "../repository.ts";
+import { changeTicket, loadVisibleTicket } from "../repository.ts";
 import { loadSite } from "../site.ts";
 import { setTimers } from "../timers.ts";
 import { loadTicketView } from "../views.ts";
@@ -38,6 +33,7 @@ export const update = implement("tickets.update", async (context) => {
       const next = {
         ...decide(ticket, changes, actor, tx.now),
         ...(changes.unitId &&
+          ticket.reporterId &&
           buildLeavingFields(ticket, homeIds, tx.now, { unitId: changes.unitId })),
       };
       const isSameText =
@@ -60,7 +56,7 @@ export const update = implement("tickets.update", async (context) => {
     publishUpdated(tx, after, actor.userId, before);
     await copyVisitToDuplicates(tx, before, after, actor.userId);
     if (before.priority === "urgent" && after.priority !== "urgent")
-      await lowerDuplicatePriorities(tx, after, actor);
+      await lowerDuplicates(tx, after, { actorId: actor.userId });
     if (isEmergency) {
       const alarmedTicket = await raiseDeclaredAlarm(
         tx,
@@ -94,23 +90,6 @@ export const update = implement("tickets.update", async (context) => {
     return loadTicketView(tx, await raiseAlarmIfNew(tx, after, newDangers, names), names);
   });
 });
-
-/**
- * Lowers the priority of the main ticket's urgent duplicates to the main ticket's new priority. The duplicates report
- * the same problem, so the staff's decision that it is not urgent applies to them too.
- */
-async function lowerDuplicatePriorities(
-  tx: Tx<"tickets">,
-  { _id, priority }: TicketDoc,
-  actor: Actor,
-): Promise<void> {
-  for (const duplicate of await loadActiveDuplicates(tx, _id)) {
-    if (duplicate.priority !== "urgent") continue;
-    const updatedDuplicate = decide(duplicate, { priority }, actor, tx.now);
-    await saveTicket(tx, duplicate, updatedDuplicate, { actorId: actor.userId });
-    publishUpdated(tx, updatedDuplicate, actor.userId);
-  }
-}
 
 /**
  * Loads the names of the people and places that the updated ticket will refer to. If the ticket's place changes, also

@@ -6,7 +6,13 @@ import { action } from "#shared/contract";
 import { byId, command, creation, Id, nullable, Time } from "#shared/fields";
 import { coverParams } from "#shared/files/file-links";
 import { csvHeaders, csvParams } from "#shared/text/spreadsheet";
-import { DuplicateSchema, Reason, statusChangeParams, TicketSchema } from "../schemas.ts";
+import {
+  DuplicateSchema,
+  dangerIds,
+  Reason,
+  statusChangeParams,
+  TicketSchema,
+} from "../schemas.ts";
 import {
   ActivitySchema,
   filterParams,
@@ -128,7 +134,7 @@ export const deskActions = {
     summary:
       "Change the status of up to 100 tickets. Those that can't be changed are returned with a reason",
     access: "staff",
-    params: { ids, ...statusChangeParams },
+    params: { ids, ...statusChangeParams, dangerIds },
     result: OutcomeSchema,
     rest: command("/tickets/transitions"),
   }),
@@ -139,6 +145,12 @@ export const deskActions = {
     params: {
       id: Id,
       duplicateIds: Type.Array(Id, { minItems: 1, maxItems: 50, uniqueItems: true }),
+      resolveDuplicates: Type.Optional(
+        Type.Boolean({
+          description:
+            "Says what happens if this ticket is resolved, and a duplicate is not. If true, the duplicate is resolved too, unless it has a danger. If false, this ticket is reopened.",
+        }),
+      ),
     },
     result: TicketSchema,
     rest: command("/tickets/{id}/merge"),

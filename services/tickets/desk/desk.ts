@@ -5,6 +5,7 @@
  */
 import { extractWords } from "#shared/text/words";
 import type { TicketDoc } from "../model.ts";
+import { wasBreached } from "../sla.ts";
 import { FINAL_STATUSES } from "../states.ts";
 
 export const PRIORITIES = ["low", "normal", "high", "urgent"] as const;
@@ -21,7 +22,7 @@ export interface DeskFields {
    * merged into another, and such a ticket is not overdue even after `dueAt`.
    */
   runs: boolean;
-  /** True if the deadline for the first response or for the solution was missed. */
+  /** True if any deadline for the first response or for the solution was missed. */
   breached: boolean;
   /** The assignee's id, or an empty string if the ticket is unassigned. */
   assignee: string;
@@ -47,7 +48,7 @@ export function buildDeskFields(ticket: TicketDoc): DeskFields {
       solution.leftMs === null &&
       solution.metAt === null &&
       !FINAL_STATUSES.includes(ticket.status),
-    breached: first_response.breachedAt !== null || solution.breachedAt !== null,
+    breached: wasBreached(first_response) || wasBreached(solution),
     assignee: ticket.assigneeId ?? UNASSIGNED,
     team: ticket.teamId ?? UNASSIGNED,
     merged: Boolean(ticket.mergedInto),

@@ -11,7 +11,12 @@ import {
   resource,
   Time,
 } from "#shared/fields";
-import { CategorySchema, PrioritySchema, StatusSchema } from "../schemas.ts";
+import {
+  AdviceSchema,
+  CategorySchema,
+  PrioritySchema,
+  StatusSchema,
+} from "../schemas.ts";
 
 const UUID = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}";
 const idOrNone = (description: string) =>
@@ -50,7 +55,7 @@ export const filterParams = {
   breached: Type.Optional(
     Type.Boolean({
       description:
-        "Filters by whether the deadline for the first response or for the solution has been missed.",
+        "Filters by whether a deadline for the first response or for the solution has ever been missed.",
     }),
   ),
   awaitsReply: Type.Optional(
@@ -169,6 +174,7 @@ export const RelatedSchema = Type.Object({
       title: Type.String(),
       status: StatusSchema,
       updatedAt: Time,
+      danger: Type.Optional(Type.Pick(AdviceSchema, ["kind", "name"])),
     }),
     { description: `At most ${MAX_RELATED} tickets, sorted by number.` },
   ),

@@ -9,9 +9,10 @@ import { addBusinessTime } from "#shared/business-time";
 import { loadRetiredIds } from "#shared/directory/retired-buildings";
 import { pickReporterAndTitle } from "../events.ts";
 import type { TicketDoc } from "../model.ts";
-import type { ClockName } from "../sla.ts";
+import { CLOCKS, type ClockName } from "../sla.ts";
 import { FINAL_STATUSES } from "../states.ts";
 import type { ServiceSettings } from "./schemas.ts";
+import { serviceSettings } from "./service.ts";
 
 export type EscalationLevel = ServiceSettings["escalation"][number];
 export const ESCALATE_JOB_KIND = "escalate";
@@ -44,6 +45,26 @@ export const buildEscalationJobs = (
     dueAt: addBusinessTime(dueAt, afterHours * HOUR_MS + 1, calendar),
   }));
 };
+
+export const loadEscalationLevels = async (
+  tx: Tx<"tickets">,
+  buildingId: string,
+): Promise<EscalationLevel[]> =>
+  (await serviceSettings(tx).findOne({ _id: buildingId }))?.escalation ?? [];
+
+/** Schedules the levels that are still to come, for a main ticket that may have taken over a missed deadline. */
+export async function continueEscalations(
+  tx: Tx<"tickets">,
+  ticket: TicketDoc,
+): Promise<void> {
+  const missedClocks = CLOCKS.filter((clock) => ticket.sla[clock].breachedAt);
+  if (missedClocks.length === 0) return;
+  const levels = await loadEscalationLevels(tx, ticket.buildingId);
+  const jobs = missedClocks.flatMap((clock) =>
+    buildEscalationJobs(ticket, clock, levels),
+  );
+  await tx.schedule(...jobs.filter(({ dueAt }) => dueAt && dueAt > tx.now));
+}
 
 function isStillOverdue(
   ticket: TicketDoc,

@@ -16,7 +16,7 @@ import { isAppError } from "#shared/domain/app-error-regenerator";
 import { REASONS } from "#shared/reasons";
 import type { TicketDoc } from "../model.ts";
 import { saveTicket, tickets } from "../repository.ts";
-import { DEFAULT_TARGET_HOURS, recalculate, type ServiceLevel } from "../sla.ts";
+import { CLOCKS, recalculate, type ServiceLevel } from "../sla.ts";
 import { FINAL_STATUSES } from "../states.ts";
 import { setTimers } from "../timers.ts";
 import { buildCalendar, getTargets, loadServiceSettings } from "./service.ts";
@@ -77,13 +77,12 @@ export function applyServiceLevel(
   serviceLevel: ServiceLevel,
   now: Date,
 ): TicketDoc | undefined {
-  const before = {
-    calendar: ticket.calendar,
-    targets: ticket.targets ?? DEFAULT_TARGET_HOURS,
-  };
-  if (isDeepStrictEqual(before, serviceLevel)) return undefined;
-  const sla = recalculate(ticket.sla, ticket.priority, before, serviceLevel, now);
-  const hasDeadlineChanged = !isDeepStrictEqual(sla, ticket.sla);
+  const { calendar, targets } = ticket;
+  if (isDeepStrictEqual({ calendar, targets }, serviceLevel)) return undefined;
+  const sla = recalculate(ticket, serviceLevel, now);
+  const hasDeadlineChanged = CLOCKS.some(
+    (name) => sla[name].dueAt.getTime() !== ticket.sla[name].dueAt.getTime(),
+  );
   return {
     ...ticket,
     ...serviceLevel,

@@ -6,6 +6,7 @@ import { type Actor, isStaffOf } from "#shared/actor";
 import { save } from "#shared/mongo/save";
 import { fillReason, REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
+import { checkDangerSeen } from "../danger.ts";
 import { IncidentResolvedError } from "../errors.ts";
 import { saveTicket, tickets } from "../repository.ts";
 import { handleStatusChange } from "../status-effects.ts";
@@ -59,11 +60,12 @@ export async function linkToIncident(
 /**
  * Resolves the incident's linked tickets, except those that are already resolved, closed or cancelled. Duplicates are
  * skipped, because they get the status of their main ticket.
+ * @throws DangerUnconfirmedError if a ticket with a danger is not among `dangerIds`
  */
 export async function resolveTickets(
   tx: Tx<"tickets">,
   incident: IncidentDoc,
-  resolution: string,
+  { resolution, dangerIds }: { resolution: string; dangerIds?: string[] },
   actorId: string,
 ): Promise<void> {
   const unresolvedFilter = {
@@ -72,6 +74,7 @@ export async function resolveTickets(
     status: { $in: ["open" as const, "in_progress" as const, "deferred" as const] },
   };
   for (const ticket of await tickets(tx).find(unresolvedFilter).toArray()) {
+    checkDangerSeen(ticket, dangerIds);
     const after = applyAutomaticChange(
       ticket,
       {

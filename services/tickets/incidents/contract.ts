@@ -6,7 +6,7 @@ import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { byId, command, creation, Id } from "#shared/fields";
-import { Reason } from "../schemas.ts";
+import { dangerIds, Reason } from "../schemas.ts";
 import {
   AffectedUnits,
   ExpectedEnd,
@@ -101,7 +101,7 @@ export const incidentActions = {
   resolveIncident: action({
     summary: "Resolve an incident and its tickets, and notify everybody affected",
     access: "staff",
-    params: { id: Id, resolution: Reason },
+    params: { id: Id, resolution: Reason, dangerIds },
     result: IncidentSchema,
     rest: command("/incidents/{id}/resolve"),
   }),

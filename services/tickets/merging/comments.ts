@@ -106,7 +106,7 @@ export async function publishReply(
   const mainTicket =
     ticket.mergedInto && (await tickets(tx).findOne({ _id: ticket.mergedInto.id }));
   const ticketWithAssignee = mainTicket
-    ? { ...ticket, assigneeId: mainTicket.assigneeId, teamId: mainTicket.teamId ?? null }
+    ? { ...ticket, assigneeId: mainTicket.assigneeId, teamId: mainTicket.teamId }
     : ticket;
   const isByStaff = isStaffOf(actor, ticket.buildingId);
   const watcherIds = isByStaff ? undefined : await findStandIns(tx, ticketWithAssignee);

@@ -11,10 +11,11 @@ import {
   DuplicateElsewhereError,
   MergedAlreadyError,
   MergeIntoItselfError,
+  MergeUnclearError,
   TicketFinalError,
 } from "../errors.ts";
 import { buildReplyMark, listAwaitingIds, type TicketDoc } from "../model.ts";
-import { type ClockName, type Priority, pauseClock, type SlaClock } from "../sla.ts";
+import { mergeDeadlines, type Priority, pauseClock } from "../sla.ts";
 import { ACTIVE_STATUSES, FINAL_STATUSES } from "../states.ts";
 import { applyAutomaticChange, recordFirstResponse } from "../transitions.ts";
 
@@ -43,22 +44,25 @@ const getUrgencyRank = ({ priority }: TicketDoc): number =>
 const isActive = ({ status }: TicketDoc): boolean => ACTIVE_STATUSES.includes(status);
 
 /**
- * Returns the deadline that the merged ticket gets: the earliest running one among the main ticket and its duplicates.
- * If the main ticket's own deadline is paused or already met, it is returned unchanged.
+ * Returns true if a deferred or resolved main ticket must return to the desk for these unresolved duplicates.
+ * @throws MergeUnclearError if the duplicates would be resolved although nobody has chosen that
  */
-function chooseEarliestClock(
-  name: ClockName,
+function mustReopen(
   mainTicket: TicketDoc,
-  duplicatesToMerge: readonly TicketDoc[],
-): SlaClock {
-  if (mainTicket.sla[name].leftMs !== null) return mainTicket.sla[name];
-  return duplicatesToMerge
-    .map(({ sla }) => sla[name])
-    .filter(({ leftMs }) => leftMs === null)
-    .reduce(
-      (earliest, clock) => (clock.dueAt < earliest.dueAt ? clock : earliest),
-      mainTicket.sla[name],
-    );
+  duplicates: readonly TicketDoc[],
+  resolveDuplicates: boolean | undefined,
+): boolean {
+  if (isActive(mainTicket) || duplicates.length === 0) return false;
+  const isMoreUrgent = (ticket: TicketDoc): boolean =>
+    isActive(ticket) &&
+    (getUrgencyRank(ticket) < getUrgencyRank(mainTicket) ||
+      findActiveDanger(ticket) !== undefined);
+  if (mainTicket.status === "deferred") return duplicates.some(isMoreUrgent);
+  // A merge never resolves a danger, not even a deferred one.
+  if (duplicates.some(findActiveDanger)) return true;
+  if (resolveDuplicates !== undefined) return !resolveDuplicates;
+  if (duplicates.some(isMoreUrgent)) return true;
+  throw new MergeUnclearError(mainTicket.number);
 }
 
 function mergeDangers(
@@ -89,50 +93,41 @@ function mergeDangers(
  * - the highest priority, the earliest deadlines and the most serious danger
  * - the `awaitsReply` flag
  * - an assignee and an upcoming visit, if the main ticket has none
+ * @throws MergeUnclearError
  */
 export function absorbDuplicates(
   mainTicket: TicketDoc,
   duplicates: readonly TicketDoc[],
   now: Date,
+  resolveDuplicates?: boolean,
 ): TicketDoc {
   const duplicatesToMerge = duplicates
     .filter(({ status }) => status !== "resolved")
     .toSorted((a, b) => getUrgencyRank(a) - getUrgencyRank(b));
-  const isMoreUrgent = (ticket: TicketDoc): boolean =>
-    isActive(ticket) &&
-    (getUrgencyRank(ticket) < getUrgencyRank(mainTicket) ||
-      findActiveDanger(ticket) !== undefined);
-  const baseTicket =
-    !isActive(mainTicket) && duplicatesToMerge.some(isMoreUrgent)
-      ? applyAutomaticChange(mainTicket, { to: "open" }, now)
-      : mainTicket;
+  const baseTicket = mustReopen(mainTicket, duplicatesToMerge, resolveDuplicates)
+    ? applyAutomaticChange(mainTicket, { to: "open" }, now)
+    : mainTicket;
   const mergedTickets = [
     baseTicket,
     ...(baseTicket.status === "resolved" ? [] : duplicatesToMerge),
   ];
   const assignedTicket =
     mergedTickets.find(({ assigneeId }) => assigneeId !== null) ?? baseTicket;
+  const priority =
+    PRIORITIES_BY_URGENCY[Math.min(...mergedTickets.map(getUrgencyRank))] ??
+    baseTicket.priority;
   const merged: TicketDoc = {
     ...baseTicket,
     ...mergeDangers(mainTicket, mergedTickets),
-    priority:
-      PRIORITIES_BY_URGENCY[Math.min(...mergedTickets.map(getUrgencyRank))] ??
-      baseTicket.priority,
+    priority,
     assigneeId: assignedTicket.assigneeId,
-    teamId: assignedTicket.teamId ?? baseTicket.teamId ?? null,
+    teamId: assignedTicket.teamId ?? baseTicket.teamId,
     visitAt:
       mergedTickets.find(({ visitAt }) => visitAt && visitAt > now)?.visitAt ??
       baseTicket.visitAt ??
       null,
     ...buildReplyMark([baseTicket, ...duplicates].flatMap(listAwaitingIds)),
-    sla: {
-      first_response: chooseEarliestClock(
-        "first_response",
-        baseTicket,
-        duplicatesToMerge,
-      ),
-      solution: chooseEarliestClock("solution", baseTicket, duplicatesToMerge),
-    },
+    sla: mergeDeadlines(baseTicket, mergedTickets.slice(1), priority, now),
     version: mainTicket.version + 1,
     updatedAt: now,
   };
@@ -158,7 +153,7 @@ export function markAsDuplicate(
   const { assigneeId, status, resolution, deferUntil } = mainTicket;
   return revise(duplicate, now, {
     assigneeId,
-    teamId: mainTicket.teamId ?? null,
+    teamId: mainTicket.teamId,
     status,
     resolution,
     deferUntil,

@@ -5,7 +5,6 @@
 import { WITHOUT_DEADLINE } from "#backbone/support";
 import type { DomainMigration } from "#shared/domain/parts";
 import { attachments } from "../attachments.ts";
-import { getLeavingTime } from "../former-reporter.ts";
 import { history } from "../history.ts";
 import { noteMessageOfFormerReporter } from "../reporter-home.ts";
 import { comments, tickets } from "../repository.ts";
@@ -18,7 +17,7 @@ export const noteFormerReportersMessages: DomainMigration<"tickets"> = async (
   const filter = { reporterLeft: true, hasWrittenSinceLeaving: { $ne: true } };
   for await (const ticket of tickets(db).find(filter, WITHOUT_DEADLINE)) {
     const { _id: ticketId, reporterId } = ticket;
-    const leftAt = getLeavingTime(ticket);
+    const leftAt = ticket.reporterLeftAt ?? ticket.residencyCheckedAt;
     if (!leftAt || !reporterId) continue;
     const since = { ticketId, createdAt: { $gt: leftAt } };
     const message =

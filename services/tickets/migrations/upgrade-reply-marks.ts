@@ -8,7 +8,7 @@ import { upgradeDocuments } from "#backbone/support";
 import { attachments } from "../attachments.ts";
 import { getUnfinishedIndexName, UNFINISHED_STATUSES } from "../desk/indexes.ts";
 import { type HistoryDoc, history } from "../history.ts";
-import { belongsToBuilding, type TicketDoc } from "../model.ts";
+import type { TicketDoc } from "../model.ts";
 import { isPhotoReply } from "../reply-mark.ts";
 import { comments, tickets } from "../repository.ts";
 import { FINAL_STATUSES } from "../states.ts";
@@ -89,7 +89,8 @@ async function findAwaitingIds(
     const isResident =
       authorId !== null &&
       authorId === ticket.reporterId &&
-      !belongsToBuilding(ticket) &&
+      !ticket.isForBuilding &&
+      !(ticket.caller && !ticket.recordedById) &&
       !staffIds.includes(authorId);
     const answeredIds = duplicates
       .filter(({ mergedInto }) => mergedInto?.id === ticket._id)

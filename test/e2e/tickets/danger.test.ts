@@ -94,9 +94,12 @@ describe("tickets that report a danger", () => {
     expect(alert.body).toContain(`Gas: ${ticket.buildingName}, ${ticket.unitName}.`);
   });
 
-  it("after staff lower a ticket's priority, only a report of a different danger raises it again", async () => {
+  it("after a false alarm, only a report of a different danger raises the priority again", async () => {
     const ticket = await report(GAS);
-    expect(await change(carl, ticket, { priority: "low" })).toMatchObject({
+    const falseAlarm = { message: "It was the drain.", priority: "low" };
+    expect(
+      (await rest.as(carl).post(`/tickets/${ticket.id}/false-alarm`, falseAlarm)).body,
+    ).toMatchObject({
       priority: "low",
       danger: null,
     });

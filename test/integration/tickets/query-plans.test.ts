@@ -16,7 +16,7 @@ import { ensureIndexes } from "../../../services/tickets/indexes.ts";
 import { newTicket } from "../../../services/tickets/model.ts";
 import { tickets } from "../../../services/tickets/repository.ts";
 import type { Category } from "../../../services/tickets/schemas.ts";
-import type { Priority } from "../../../services/tickets/sla.ts";
+import { DEFAULT_TARGET_HOURS, type Priority } from "../../../services/tickets/sla.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const TICKETS = 3_000;
@@ -49,6 +49,7 @@ function ticket(n: number) {
     buildingId: n % 3 === 0 ? OTHER : HOUSE,
     reporterId: nth(PEOPLE, n),
     calendar,
+    targets: DEFAULT_TARGET_HOURS,
   };
   const baseTicket = newTicket(
     newId(),

@@ -1,6 +1,6 @@
 /**
- * Tests that a ticket that has alerted staff to a danger stays open and urgent until staff lower its priority or end
- * it.
+ * Tests that a ticket that has alerted staff to a danger stays open and urgent until staff declare a false alarm or
+ * end it.
  */
 import { describe, expect, it } from "@jest/globals";
 import * as fc from "fast-check";
@@ -52,8 +52,11 @@ function openBuilding() {
         reporter("tickets.transition", { id, to: "open", reason }),
       accept: () => reporter("tickets.transition", { id, to: "closed" }),
       rate: () => reporter("tickets.rate", { id, rating: 5 }),
-      merge: (duplicate) => staff("tickets.merge", { id, duplicateIds: [duplicate.id] }),
+      merge: (duplicate, resolveDuplicates?: boolean) =>
+        staff("tickets.merge", { id, duplicateIds: [duplicate.id], resolveDuplicates }),
       lower: () => staff("tickets.update", { id, priority: "normal" }),
+      falseAlarm: (more = {}) =>
+        staff("tickets.declareFalseAlarm", { id, message: "No danger.", ...more }),
       defer: () =>
         step("deferred", { deferUntil: later(tickets.clock(), DAY_MS).toISOString() }),
       cancel: () => step("cancelled", { reason: "Nothing found." }),
@@ -142,7 +145,7 @@ describe("comments that report a danger", () => {
       const ticket = await reopenByComment();
       await ticket.rate();
       await expect(ticket.accept()).rejects.toMatchObject({ code: "DANGER_OPEN" });
-      await ticket.lower();
+      await ticket.falseAlarm();
       expect(await ticket.accept()).toMatchObject({
         status: "closed",
         resolution: "Done.",
@@ -223,7 +226,163 @@ it("when staff add a danger to a ticket's description, the ticket is marked as d
   expect(await list({ danger: true })).toMatchObject([{ id: open.id }]);
 });
 
+describe("ending a danger", () => {
+  it.each(["get", "defer"])(
+    "a lower priority is rejected with the name of the right step, also after a %s",
+    async (step) => {
+      const ticket = await openBuilding().report(GAS);
+      await ticket[step]();
+      await expect(ticket.lower()).rejects.toMatchObject({
+        code: "FALSE_ALARM_NEEDED",
+        message: expect.stringContaining("/false-alarm"),
+      });
+      expect(await ticket.get()).toMatchObject({
+        priority: "urgent",
+        danger: { kind: "gas" },
+      });
+    },
+  );
+
+  it("a ticket that is only urgent, or whose danger is resolved, takes a lower priority and no false alarm", async () => {
+    const { report, staff } = openBuilding();
+    const [main, duplicate, resolved] = [
+      await report(TAP),
+      await report(TAP),
+      await report(GAS),
+    ];
+    await staff("tickets.update", { id: duplicate.id, priority: "urgent" });
+    await main.merge(duplicate);
+    await resolved.resolve();
+    for (const ticket of [main, resolved]) {
+      await expect(ticket.falseAlarm()).rejects.toMatchObject({ code: "NO_DANGER" });
+      expect((await ticket.lower()).priority).toBe("normal");
+    }
+    expect((await duplicate.get()).priority).toBe("normal");
+  });
+
+  it.each([
+    [false, { status: "open", resolution: null }, [{ body: "No danger." }]],
+    [true, { status: "resolved", resolution: "No danger." }, []],
+  ])(
+    "a false alarm with resolve: %s ends the danger of the duplicates too, and tells each reporter once",
+    async (resolve, outcome, comments) => {
+      const { report, staff } = openBuilding();
+      const [main, duplicate] = [await report(TAP), await report(GAS)];
+      await main.merge(duplicate);
+      await main.falseAlarm({ resolve });
+      for (const { id, get } of [main, duplicate]) {
+        expect(await get()).toMatchObject({
+          ...outcome,
+          priority: "normal",
+          danger: null,
+        });
+        expect((await staff("tickets.listComments", { id })).items).toMatchObject(
+          comments,
+        );
+        expect((await staff("tickets.listHistory", { id })).items).toContainEqual(
+          expect.objectContaining({ reason: "It was a false alarm." }),
+        );
+      }
+    },
+  );
+
+  it("a bulk step takes only those dangers off the desk that the request names", async () => {
+    const { report, staff } = openBuilding();
+    const ids = [
+      (await report(TAP)).id,
+      (await report(GAS)).id,
+      (await report(SMOKE)).id,
+    ];
+    const send = (step) => staff("tickets.transitionMany", { ids, ...step });
+    expect((await send({ to: "in_progress" })).changed).toEqual(ids);
+    expect(
+      await send({ to: "resolved", resolution: "Done.", dangerIds: [ids[1]] }),
+    ).toMatchObject({
+      changed: ids.slice(0, 2),
+      refused: [
+        {
+          id: ids[2],
+          code: "DANGER_UNCONFIRMED",
+          message: expect.stringContaining("fire"),
+        },
+      ],
+    });
+  });
+
+  it("an incident names the danger of a linked ticket, and is resolved only by a request that names it too", async () => {
+    const { report, staff, buildingId } = openBuilding();
+    const ticket = await report(GAS);
+    const ticketIds = [ticket.id];
+    const { id } = await staff("tickets.createIncident", {
+      id: buildingId,
+      title: "No heating",
+      text: "We know.",
+      ticketIds,
+    });
+    expect((await staff("tickets.listIncidentTickets", { id })).items).toMatchObject([
+      { danger: { name: "Gas" } },
+    ]);
+    const resolve = (dangerIds) =>
+      staff("tickets.resolveIncident", { id, resolution: "Done.", dangerIds });
+    await expect(resolve(undefined)).rejects.toMatchObject({
+      code: "DANGER_UNCONFIRMED",
+    });
+    await resolve(ticketIds);
+    expect((await ticket.get()).status).toBe("resolved");
+  });
+
+  it("a merge into a resolved ticket never resolves a danger, not even a deferred one", async () => {
+    const { report } = openBuilding();
+    const [main, duplicate] = [await report(TAP), await report(GAS)];
+    await main.resolve();
+    await duplicate.defer();
+    expect(await main.merge(duplicate, true)).toMatchObject({
+      status: "open",
+      danger: { kind: "gas" },
+    });
+  });
+
+  it("the export names a ticket's danger in its last column", async () => {
+    const { report, staff, buildingId } = openBuilding();
+    await report(GAS);
+    expect((await staff("tickets.exportCsv", { buildingId })).csv).toMatch(
+      /,danger\s.*,gas\s*$/s,
+    );
+  });
+});
+
 describe("withdrawal of a ticket by its reporter", () => {
+  const WORSE = "Forget the knob. It smells of gas in the kitchen";
+  it.each([
+    [TAP, WORSE, undefined, "open", 1],
+    [TAP, WORSE, false, "cancelled", 0],
+    [TAP, "Forget the knob, and come now.", true, "open", 1],
+    [TAP, "I have tightened it myself.", undefined, "cancelled", 0],
+    [GAS, "The smell has gone", undefined, "open", 1],
+    [GAS, WORSE, undefined, "open", 1],
+    [GAS, SMOKE, undefined, "open", 2],
+  ])(
+    "“%s”, withdrawn with “%s” and isEmergency %s, is %s after %d alarms in all",
+    async (text, reason, isEmergency, status, count) => {
+      const { report, list, listAlarms } = openBuilding();
+      expect((await (await report(text)).withdraw({ reason, isEmergency })).status).toBe(
+        status,
+      );
+      expect(await listAlarms()).toHaveLength(count);
+      expect(await list({ danger: true, awaitsReply: true })).toHaveLength(
+        status === "open" ? 1 : 0,
+      );
+    },
+  );
+
+  it("after a false alarm, a reason with the same danger keeps the ticket open without a second alarm", async () => {
+    const { report, listAlarms } = openBuilding();
+    const ticket = await report(GAS);
+    await ticket.falseAlarm();
+    expect((await ticket.withdraw({ reason: WORSE })).status).toBe("open");
+    expect(await listAlarms()).toHaveLength(1);
+  });
+
   async function mergeThree() {
     const building = openBuilding();
     const all = [
@@ -247,9 +406,9 @@ describe("withdrawal of a ticket by its reporter", () => {
     expect(await list({ breached: true })).toMatchObject([{ danger: { kind: "gas" } }]);
   });
 
-  it("withdrawing a main ticket does not mark its duplicates as dangerous again if staff had lowered the priority", async () => {
+  it("withdrawing a main ticket does not mark its duplicates as dangerous again after a false alarm", async () => {
     const { main, list } = await mergeThree();
-    await main.lower();
+    await main.falseAlarm();
     await main.withdraw();
     expect(await list({ status: ["open"], danger: false })).toHaveLength(2);
   });
@@ -268,7 +427,7 @@ describe("withdrawal of a ticket by its reporter", () => {
     },
   );
 
-  it("withdrawing a danger ticket only adds a comment, unless staff have lowered its priority", async () => {
+  it("withdrawing a danger ticket only adds a comment, until staff declare a false alarm", async () => {
     const { report, staff } = openBuilding();
     const ticket = await report(GAS);
     const { id } = ticket;
@@ -279,7 +438,7 @@ describe("withdrawal of a ticket by its reporter", () => {
     expect(
       await tickets.published("ticket_comment.created", { ticketId: id }),
     ).toHaveLength(1);
-    await ticket.lower();
+    await ticket.falseAlarm();
     expect((await ticket.withdraw()).status).toBe("cancelled");
   });
 });
@@ -338,12 +497,21 @@ it("the danger filter includes dangers stored by earlier releases, and excludes 
 
 /** Set `DANGER_SEED` and `DANGER_RUNS` to repeat a run or to try more sequences. */
 it("in random sequences of actions, a ticket that alerted staff stays open and urgent until staff act on it", async () => {
-  const BY_STAFF = ["lower", "defer", "resolve", "cancel"];
+  const BY_STAFF = ["falseAlarm", "defer", "resolve", "cancel"];
   const weights = { report: 2, say: 5, merge: 4, withdraw: 3, reopen: 2, resolve: 2 };
   const names = Object.entries(weights).flatMap(([name, n]) => Array(n).fill(name));
   const texts = fc.constantFrom(TAP, GAS, SMOKE);
   const steps = fc.record({
-    name: fc.constantFrom(...names, ...BY_STAFF, "edit", "accept", "findLater"),
+    name: fc.constantFrom(
+      ...names,
+      ...BY_STAFF,
+      "lower",
+      "lower",
+      "resolveAll",
+      "edit",
+      "accept",
+      "findLater",
+    ),
     at: fc.nat(11),
     other: fc.nat(11),
     text: texts,
@@ -355,7 +523,7 @@ it("in random sequences of actions, a ticket that alerted staff stays open and u
   );
 
   async function play([first, sequence]) {
-    const { report, list, listAlarms } = openBuilding();
+    const { report, list, listAlarms, staff } = openBuilding();
     const allTickets = [];
     for (const text of first) allTickets.push(await report(text));
     const [seen, alerted] = [new Set<string>(), new Set<string>()];
@@ -373,8 +541,16 @@ it("in random sequences of actions, a ticket that alerted staff stays open and u
       const ticket = allTickets[at % allTickets.length];
       const special = {
         report: async () => allTickets.push(await report(text)),
-        merge: () => ticket.merge(allTickets[other % allTickets.length]),
-        withdraw: () => ticket.withdraw(),
+        merge: () => ticket.merge(allTickets[other % allTickets.length], answer),
+        withdraw: () => ticket.withdraw({ reason: text, isEmergency: answer }),
+        falseAlarm: () => ticket.falseAlarm({ resolve: answer }),
+        resolveAll: () =>
+          staff("tickets.transitionMany", {
+            ids: before.filter(({ mergedInto }) => !mergedInto).map(({ id }) => id),
+            to: "resolved",
+            resolution: "Done.",
+            skipStart: true,
+          }),
         findLater: () =>
           tickets.deliver("ai.danger_found", {
             ticketId: ticket.id,
@@ -407,6 +583,10 @@ it("in random sequences of actions, a ticket that alerted staff stays open and u
       const changed = before.filter(({ status }, n) => status !== after[n].status);
       if (name === "withdraw")
         expect(changed.filter(({ id }) => id !== ticket.id)).toEqual([]);
+      if (name === "withdraw" && (answer ?? text !== TAP)) expect(changed).toEqual([]);
+      if (name === "merge" && !answer)
+        for (const { id } of changed)
+          expect(after.find((item) => item.id === id).status).not.toBe("resolved");
       if (name === "say" && !answer && seen.size === alarmsBefore)
         expect(changed).toEqual([]);
       before = after;

@@ -1,6 +1,7 @@
 /** Tests what follows a ticket: its duplicates' assignee and replies, the status after a marketplace job, and the mark of a move-out. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, later, newId } from "#backbone/basics";
+import { convertTickets } from "../../../services/tickets/migrations/convert-tickets.ts";
 import { noteFormerReportersMessages } from "../../../services/tickets/migrations/former-reporters.ts";
 import { scheduleMoveOutCheck } from "../../../services/tickets/migrations/move-outs.ts";
 import schema from "../../../services/tickets/tickets.service.ts";
@@ -93,13 +94,14 @@ describe("the assignee of a duplicate", () => {
     expect(await duplicate.get()).toMatchObject({ assigneeId });
   });
 
-  it("is taken from the withdrawn main ticket if an earlier release has not copied it", async () => {
+  it("is copied by a migration if an earlier release has not done so, and stays after a withdrawal", async () => {
     const [{ main, duplicate }, assigneeId, visitAt] = [
       await mergeTwo(),
       newId(),
       inDays(2),
     ];
     await stored.updateOne({ _id: main.id }, { $set: { assigneeId } });
+    await migrate(tickets.broker.backbone, "tickets", convertTickets);
     await staff("tickets.update", { id: main.id, visitAt });
     await main.withdraw();
     expect(await duplicate.get()).toMatchObject({ assigneeId, visitAt });
@@ -371,6 +373,7 @@ describe("the mark that the reporter has moved out", () => {
       tickets.answers["residency.everResident"] = {
         userIds: wasResident ? [ticket.reporter.userId] : [],
       };
+      await migrate(tickets.broker.backbone, "tickets", convertTickets);
       await migrate(tickets.broker.backbone, "tickets", scheduleMoveOutCheck);
       await tickets.clock.advance(0);
       expect(await listMarks([ticket])).toEqual([isMarked]);
@@ -398,6 +401,7 @@ describe("the mark that the reporter has moved out", () => {
         { $set: { reporterLeft: true, residencyCheckedAt } },
       );
       await migrate(tickets.broker.backbone, "tickets", noteFormerReportersMessages);
+      await migrate(tickets.broker.backbone, "tickets", convertTickets);
       const reply = staff("tickets.createComment", { id, body: "You are right." });
       expect((await reply.catch((error) => error)).code).toBe(code);
     },

@@ -9,8 +9,10 @@ import { PNG } from "#harness/product";
 import { MAX_ROWS } from "../../../services/tickets/desk/page.ts";
 import { attachmentCleaning } from "../../../services/tickets/migrations/clean-files.ts";
 import { completeTickets } from "../../../services/tickets/migrations/complete-tickets.ts";
+import { convertTickets } from "../../../services/tickets/migrations/convert-tickets.ts";
 import { eraseCallersOfDeletedReporters } from "../../../services/tickets/migrations/erase-callers.ts";
 import schema from "../../../services/tickets/tickets.service.ts";
+import { migrate } from "../../support/fixtures/migrate.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
 import { setUpService } from "../../support/services/service.ts";
 import {
@@ -286,8 +288,8 @@ describe("merging tickets", () => {
       title: "Cellar",
       description: "It smells of gas.",
     });
-  const merge = ({ id }, duplicate) =>
-    asManager("tickets.merge", { id, duplicateIds: [duplicate.id] });
+  const merge = ({ id }, duplicate, resolveDuplicates?: boolean) =>
+    asManager("tickets.merge", { id, duplicateIds: [duplicate.id], resolveDuplicates });
 
   it("the main ticket takes over a duplicate's urgent priority, deadline, danger and assignee", async () => {
     const [older, urgent, assigneeId] = [await report(), await reportGas(), newId()];
@@ -312,7 +314,7 @@ describe("merging tickets", () => {
     ]);
   });
 
-  it("merging an urgent duplicate reopens a resolved main ticket, but an ordinary duplicate does not", async () => {
+  it("merging an urgent duplicate reopens a resolved main ticket, and an ordinary one is resolved or reopens it as staff choose", async () => {
     const main = await report();
     await asManager("tickets.transition", { id: main.id, to: "in_progress" });
     await asManager("tickets.transition", {
@@ -321,7 +323,13 @@ describe("merging tickets", () => {
       resolution: "Done.",
     });
     const ordinaryDuplicate = await report();
-    expect((await merge(main, ordinaryDuplicate)).status).toBe("resolved");
+    await expect(merge(main, ordinaryDuplicate)).rejects.toMatchObject({
+      code: "MERGE_UNCLEAR",
+    });
+    expect((await merge(main, ordinaryDuplicate, true)).status).toBe("resolved");
+    expect((await merge(main, await report(), false)).status).toBe("open");
+    const step = { to: "resolved", resolution: "Done.", skipStart: true };
+    await asManager("tickets.transition", { id: main.id, ...step });
     expect(await merge(main, await reportGas())).toMatchObject({
       status: "open",
       priority: "urgent",
@@ -542,11 +550,14 @@ describe('the author\'s answer to "Is this an emergency?" (isEmergency)', () => 
     expect((await edit(ticket, NO)).danger.kind).toBe("gas");
   });
 
-  it('answering "yes" alerts staff whatever the text says, even after staff have lowered the priority', async () => {
+  it('answering "yes" alerts staff whatever the text says, even after a false alarm', async () => {
     const { open, say, edit } = newAuthor();
     const ticket = await open(TAP, YES);
     await deliverDangerFound(ticket.id, ticket.createdAt, "medical");
-    await staff.edit(ticket, { priority: "low" });
+    await asStaff("tickets.declareFalseAlarm", {
+      id: ticket.id,
+      message: "All is well.",
+    });
     expect((await edit(ticket, YES)).priority).toBe("urgent");
     await say(ticket, TAP, YES);
     await say(ticket, TAP, YES);
@@ -689,4 +700,42 @@ it("a migration completes the tickets of earlier releases, and leaves current on
     visitAt: null,
   });
   expect(await stored.findOne({ _id: current.id })).toEqual(currentDoc);
+});
+
+it("a migration converts the callers, move-outs and missing fields of earlier releases, and leaves current tickets alone", async () => {
+  const stored = tickets.db.collection("tickets");
+  const [bare, called, left, current] = [
+    await report(),
+    await report(),
+    await report(),
+    await report(),
+  ];
+  const load = ({ id }) => stored.findOne({ _id: id });
+  const [bareDoc, leftDoc, currentDoc] = [
+    await load(bare),
+    await load(left),
+    await load(current),
+  ];
+  const fields = [
+    "recordedById",
+    "caller",
+    "teamId",
+    "mergedInto",
+    "incident",
+    "targets",
+  ];
+  await stored.updateOne({ _id: bare.id }, [{ $unset: fields }]);
+  await stored.updateOne(
+    { _id: called.id },
+    { $set: { caller: { name: "Mrs Dove" } }, $unset: { isForBuilding: "" } },
+  );
+  await stored.updateOne({ _id: left.id }, { $set: { reporterLeft: true } });
+  await migrate(tickets.broker.backbone, "tickets", convertTickets);
+  expect(await load(bare)).toEqual(bareDoc);
+  expect(await load(called)).toMatchObject({ isForBuilding: true });
+  expect(await load(left)).toMatchObject({
+    formerUnitIds: [unitId],
+    reporterLeftAt: leftDoc.residencyCheckedAt,
+  });
+  expect(await load(current)).toEqual(currentDoc);
 });

@@ -119,6 +119,16 @@ export const ticketRows: Record<string, Row> = {
       duplicateIds: [(await ticket(house)).id],
     }),
   },
+  "tickets.declareFalseAlarm": {
+    gets: STAFF,
+    asks: async (house) => {
+      const { id } = await ticket(house);
+      await house
+        .as("residentA")
+        .patch(`/tickets/${id}`, { description: "It smells of gas." });
+      return { id, message: "There is no danger." };
+    },
+  },
   "tickets.listDuplicates": { gets: STAFF, asks: idOf(ticket) },
   "tickets.listIncidentTickets": { gets: STAFF, asks: idOf(incident) },
   "tickets.createView": {

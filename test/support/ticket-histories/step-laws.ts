@@ -94,6 +94,14 @@ function checkTicket(history, index: number): void {
     law("a resident is not marked as moved out", !ticket.reporterLeft, index);
   if (!reporter.home && !reporter.isGone)
     law("a former resident is marked as moved out", ticket.reporterLeft, index);
+  if (isActive(ticket) && !ticket.mergedInto)
+    for (const { dueAt, metAt, breachedAt } of ticket.sla)
+      if (!metAt && Math.abs(new Date(dueAt) - house.clock()) > 60_000)
+        same(
+          "a deadline is reported as missed exactly if it has passed",
+          breachedAt !== null,
+          new Date(dueAt) < house.clock(),
+        );
   if (ticket.status === "deferred")
     law("a deferral ends on time", new Date(ticket.deferUntil) > house.clock());
   const openJobs = state.jobs.filter(
@@ -108,7 +116,7 @@ function checkTicket(history, index: number): void {
 }
 
 function checkChange(
-  { history, who, verb, days, before, after, told, isByResident },
+  { history, who, verb, days, resolveDuplicates, before, after, told, isByResident },
   index: number,
 ): void {
   const [old, ticket, { reporter }] = [
@@ -145,6 +153,11 @@ function checkChange(
       count,
     );
   }
+  if (verb === "merges" && isLive(old) && !isLive(ticket))
+    law(
+      "a merge resolves only by choice, and no danger",
+      resolveDuplicates && !old.danger,
+    );
   if (old.status === "resolved" && days > 7)
     same("a resolved ticket closes after a week", ticket.status, "closed");
   if (
@@ -249,7 +262,8 @@ function checkReplyMarks({
     waiting.add(index);
   if (
     !isByResident &&
-    (isPhotoReply || ["replies", "sets a visit", "reopens"].includes(verb))
+    (isPhotoReply ||
+      ["replies", "sets a visit", "reopens", "declares a false alarm"].includes(verb))
   )
     for (const other of listFollowers(before, index)) waiting.delete(other);
   for (const [other, ticket] of after.tickets.entries())
@@ -278,7 +292,9 @@ function checkDangers({
   notices,
 }): void {
   if (
-    ["lowers the priority", "defers", "resolves", "completes the job"].includes(verb) ||
+    ["declares a false alarm", "defers", "resolves", "completes the job"].includes(
+      verb,
+    ) ||
     (verb === "cancels" &&
       isFinal(after.tickets[index]) &&
       before.tickets[index].danger &&

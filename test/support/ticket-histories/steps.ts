@@ -8,6 +8,7 @@ import {
   FLATS,
   HOMES,
   holdsTime,
+  ignoreRejection,
   isActive,
   isFinal,
   isLive,
@@ -91,13 +92,15 @@ function bindTicket({ house, tickets, newWord }, index: number) {
   return {
     path,
     move: (body) => (who) => house.post(who, `${path}/transitions`, body),
-    moveWithReason: (body) => async (who, step) => {
-      step.word = newWord();
-      await house.post(who, `${path}/transitions`, {
-        ...body,
-        reason: `Because ${step.word}`,
-      });
-    },
+    moveWithReason:
+      (body, text = "") =>
+      async (who, step) => {
+        step.word = newWord();
+        await house.post(who, `${path}/transitions`, {
+          ...body,
+          reason: `Because ${step.word}. ${text}`,
+        });
+      },
     say:
       (visibility, text = "", more = {}) =>
       async (who, step) => {
@@ -125,6 +128,13 @@ function offerReporterSteps(history, index, offer) {
   offer(0.3, reporter, "replies", say("public", GAS), { smellsGas: true });
   offer(0.3, reporter, "sends a photo", sendPhoto);
   offer(status === "open" && 1, reporter, "cancels", moveWithReason({ to: "cancelled" }));
+  offer(
+    status === "open" && 0.3,
+    reporter,
+    "replies",
+    moveWithReason({ to: "cancelled" }, GAS),
+    { smellsGas: true, withdraws: true },
+  );
   offer(status === "resolved" && 2, reporter, "reopens", moveWithReason({ to: "open" }));
   offer(status === "resolved" && 0.6, reporter, "closes", move({ to: "closed" }));
 }
@@ -158,13 +168,18 @@ function offerStaffSteps(history, { staff }, index, offer) {
   offer(1, staff, "replies", say("public", "", { toFormerReporter }), {
     toFormerReporter,
   });
+  const resolveDuplicates = pick([true, false]);
   offer(0.4, staff, "writes a note", say("internal"));
   offer(
     main && (mergedInto ? 0.5 : 5),
     staff,
     "merges",
-    () => house.post(staff, `/tickets/${main.id}/merge`, { duplicateIds: [id] }),
-    { into: state.tickets.indexOf(main) },
+    () =>
+      house.post(staff, `/tickets/${main.id}/merge`, {
+        duplicateIds: [id],
+        resolveDuplicates,
+      }),
+    { into: state.tickets.indexOf(main), resolveDuplicates },
   );
   const separation = {
     to: status === "open" ? "in_progress" : "open",
@@ -217,7 +232,18 @@ function offerDeskSteps(history, { staff, allStaff }, index, offer) {
     move({ to: "resolved", resolution: "Oiled.", skipStart: true }),
   );
   offer(0.2, staff, "cancels", moveWithReason({ to: "cancelled" }));
-  offer(ticket.danger && 0.5, staff, "lowers the priority", edit({ priority: "normal" }));
+  const priority = pick(["low", "normal", "high", "urgent"]);
+  offer(
+    ticket.danger ? 1.5 : 0.5,
+    staff,
+    "sets the priority",
+    (who) => edit({ priority })(who).catch(ticket.danger ? ignoreRejection : undefined),
+    { priority },
+  );
+  const falseAlarm = { message: "Nothing was found.", toFormerReporter: false };
+  offer(ticket.danger && 1, staff, "declares a false alarm", () =>
+    house.post(staff, `${path}/false-alarm`, falseAlarm),
+  );
   offer(
     history.hasFirm && !ticket.jobId && 8,
     house.cast.max,

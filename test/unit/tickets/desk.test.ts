@@ -32,7 +32,7 @@ const ticket = (changes: Partial<TicketDoc> = {}, now = NOW): TicketDoc => {
       "id",
       1,
       params,
-      { buildingId: "house", reporterId: "ann", calendar },
+      { buildingId: "house", reporterId: "ann", calendar, targets: DEFAULT_TARGET_HOURS },
       now,
     ),
     ...changes,

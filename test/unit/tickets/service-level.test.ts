@@ -2,9 +2,12 @@
 
 import { describe, expect, it } from "@jest/globals";
 import * as fc from "fast-check";
-import { assign } from "../../../services/tickets/edits.ts";
+import { HOUR_MS } from "#backbone/basics";
+import { businessTimeBetween } from "#shared/business-time";
+import { assign, prioritise } from "../../../services/tickets/edits.ts";
 import type { TicketDoc } from "../../../services/tickets/model.ts";
 import { listAllowedStatuses } from "../../../services/tickets/rights.ts";
+import { DEFAULT_TARGET_HOURS } from "../../../services/tickets/sla.ts";
 import {
   applyAutomaticChange,
   transition,
@@ -66,6 +69,46 @@ describe("SLA clocks", () => {
     const returned = transition(resolved, full("open"), reporter, at("04T12:00"));
     expect(returned.sla.solution).toMatchObject({ metAt: null, leftMs: null });
     expect(getDueTime(returned)).toBe("09T10:00");
+  });
+
+  it("for any sequence of priorities, deferrals and reopenings, the deadline leaves the target minus the hours used", async () => {
+    const changes = fc.constantFrom(
+      "low",
+      "normal",
+      "high",
+      "urgent",
+      "deferred",
+      "resolved",
+      "open",
+      "open",
+    );
+    await fc.assert(
+      fc.property(
+        fc.array(fc.tuple(changes, fc.integer({ min: 0, max: 40 })), { maxLength: 12 }),
+        (steps) => {
+          let [current, time, usedMs] = [ticket(), now, 0];
+          for (const [change, hours] of steps) {
+            const next = new Date(time.getTime() + hours * HOUR_MS);
+            if (current.status === "open")
+              usedMs += businessTimeBetween(time, next, current.calendar);
+            time = next;
+            current =
+              change in DEFAULT_TARGET_HOURS
+                ? prioritise(current, change, time)
+                : applyAutomaticChange(current, { to: change }, time);
+            if (current.status === "open")
+              expect(
+                businessTimeBetween(time, current.sla.solution.dueAt, current.calendar),
+              ).toBe(
+                Math.max(
+                  0,
+                  DEFAULT_TARGET_HOURS[current.priority].solution * HOUR_MS - usedMs,
+                ),
+              );
+          }
+        },
+      ),
+    );
   });
 
   it("for any sequence of transitions, the resolution clock runs only while the ticket is open or in progress", async () => {

@@ -2,6 +2,7 @@ import { NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { formatLargeCsv } from "#shared/text/spreadsheet";
+import { findActiveDanger } from "../../danger.ts";
 import type { TicketDoc } from "../../model.ts";
 import { loadTicketNames } from "../../names.ts";
 import { viewTicket } from "../../views.ts";
@@ -31,6 +32,7 @@ const COLUMNS = [
   "assigneeId",
   "mergedInto",
   "visitAt",
+  "danger",
 ];
 
 export const exportCsv = implement("tickets.exportCsv", async (context) => {
@@ -51,6 +53,7 @@ export const exportCsv = implement("tickets.exportCsv", async (context) => {
   const toRow = (ticket: TicketDoc) => ({
     ...viewTicket(ticket, names),
     mergedInto: ticket.mergedInto?.number ?? null,
+    danger: findActiveDanger(ticket) ?? null,
   });
   const csv = await formatLargeCsv(items, COLUMNS, toRow, params.acceptLanguage);
   if (nextCursor === null) return { csv };

@@ -1,7 +1,9 @@
 /** Lists the duplicates of a main ticket, and the tickets that are linked to an incident. */
 import { NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
+import { getDangerAdvice } from "#shared/danger/advice";
 import { implement } from "#shared/domain/implement";
+import { findActiveDanger } from "../../danger.ts";
 import { incidents } from "../../incidents/incident.ts";
 import { loadDuplicates } from "../../merging/load-duplicates.ts";
 import { tickets } from "../../repository.ts";
@@ -25,20 +27,35 @@ export const listIncidentTickets = implement(
     const incident = await incidents(db).findOne({ _id: id });
     if (!incident || !isStaffOf(actor, incident.buildingId))
       throw new NotFoundError("The incident");
-    const projection = { number: 1, title: 1, status: 1, updatedAt: 1 };
+    const projection = {
+      number: 1,
+      title: 1,
+      status: 1,
+      updatedAt: 1,
+      priority: 1,
+      toldDanger: 1,
+    };
     const linkedTickets = await tickets(db)
       .find({ "incident.id": id }, { projection, limit: MAX_RELATED })
       .toArray();
     return {
       items: linkedTickets
         .toSorted((a, b) => a.number - b.number)
-        .map(({ _id: id, number, title, status, updatedAt }) => ({
-          id,
-          number,
-          title,
-          status,
-          updatedAt: updatedAt.toISOString(),
-        })),
+        .map((ticket) => {
+          const { _id: id, number, title, status, updatedAt } = ticket;
+          const kind = findActiveDanger(ticket);
+          const danger = kind && {
+            danger: { kind, name: getDangerAdvice(kind, actor.locale).name },
+          };
+          return {
+            id,
+            number,
+            title,
+            status,
+            updatedAt: updatedAt.toISOString(),
+            ...danger,
+          };
+        }),
     };
   },
 );

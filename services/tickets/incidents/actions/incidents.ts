@@ -202,7 +202,7 @@ export const resolveIncident = implement("tickets.resolveIncident", async (conte
       resolvedAt: tx.now,
     } as const;
     const incident = await changeIncident(tx, { id, actor, ifMatch }, resolvedFields);
-    await resolveTickets(tx, incident, resolution, actor.userId);
+    await resolveTickets(tx, incident, params, actor.userId);
     const changeFields = {
       from: "open",
       to: "resolved",

@@ -13,6 +13,7 @@ import {
   publishUpdated,
 } from "../../events.ts";
 import type { ChangeCause } from "../../history.ts";
+import { continueEscalations } from "../../hours/escalate.ts";
 import type { TicketDoc } from "../../model.ts";
 import { loadTicketNames } from "../../names.ts";
 import { saveTicket, tickets, tickets as ticketsIn } from "../../repository.ts";
@@ -35,7 +36,7 @@ import {
  */
 export const merge = implement("tickets.merge", async (context) => {
   const { params, actor, ifMatch, store } = context;
-  const { id, duplicateIds } = params;
+  const { id, duplicateIds, resolveDuplicates } = params;
   const idFilter = { _id: { $in: [id, ...duplicateIds] } };
   // The names are loaded for all these tickets, because the main ticket may take over the assignee and team of any
   // duplicate.
@@ -76,7 +77,12 @@ export const merge = implement("tickets.merge", async (context) => {
     const newDuplicates = [...allDuplicates.values()].filter(
       ({ mergedInto }) => mergedInto?.id !== id,
     );
-    const updatedMain = absorbDuplicates(mainTicket, newDuplicates, tx.now);
+    const updatedMain = absorbDuplicates(
+      mainTicket,
+      newDuplicates,
+      tx.now,
+      resolveDuplicates,
+    );
     const numbers = duplicateIds
       .flatMap((duplicateId) => accessibleById.get(duplicateId)?.number ?? [])
       .join(", ");
@@ -113,6 +119,7 @@ async function saveMainTicket(
   await copyAssigneeToDuplicates(tx, after, cause.actorId);
   if (after.status === before.status) await setTimers(tx, after);
   else await handleStatusChange(tx, before, after, cause.actorId);
+  await continueEscalations(tx, after);
   await copyVisitToDuplicates(tx, before, after, cause.actorId);
   if (after.priority !== before.priority || hasDifferentVisit(before, after))
     publishUpdated(tx, after, cause.actorId, before);
