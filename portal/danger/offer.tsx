@@ -10,45 +10,54 @@ import { saveDraft } from "../ui/drafts.ts";
 import { SafetyAdvice } from "./advice.tsx";
 import { FieldsWithAdvice, type TextFields } from "./fields-with-advice.tsx";
 import { useDangerCheck, useTypedValues } from "./hooks.ts";
+import { MAX_DESCRIPTION_LENGTH, type SentTexts } from "./sent-texts.ts";
 import { t } from "./words.ts";
 
 /**
  * Shows safety advice and a link to the ticket form if a post seems to describe a danger.
  * @param post the published post to check; by default, the text in the surrounding form is checked
- * @param sentText what the form has sent last. It is checked too, so that the advice stays after sending.
+ * @param sent what the form has sent. Its advice stays until the user reports or dismisses it.
  */
 export function ReportOffer({
   buildingId,
   post,
-  sentText = "",
+  sent,
   ...fields
 }: TextFields & {
   buildingId: string;
   post?: Record<"title" | "body", string | null>;
-  sentText?: string;
+  sent?: SentTexts;
 }): VNode {
   const ref = useRef<HTMLDivElement>(null);
   const typedValues = useTypedValues(ref);
   const formPath = worksIn(usePerson().me, buildingId) ? "desk" : "tickets";
   const [title, body] = [
     (post ?? typedValues).title ?? "",
-    `${sentText}\n${(post ?? typedValues).body ?? ""}`.trim(),
+    `${sent?.text ?? ""}\n${(post ?? typedValues).body ?? ""}`.trim(),
   ];
-  const { danger } = useDangerCheck(`${title}\n${body}`.trim());
+  const danger =
+    useDangerCheck(`${title}\n${body}`.trim()).danger ?? sent?.danger ?? null;
   function fillReport(): void {
     const edits = new Map([
       ["title", { value: title || (danger?.name ?? ""), base: "" }],
-      ["description", { value: body.slice(0, 5_000), base: "" }],
+      ["description", { value: body.slice(0, MAX_DESCRIPTION_LENGTH), base: "" }],
     ]);
     saveDraft(`from-post/${buildingId}`, edits);
   }
-  const href = inBuilding(buildingId, `/app/${formPath}/new?fromPost=1`);
+  const href = inBuilding(buildingId, `/app/${formPath}/new?fromPost=${sent?.id ?? 1}`);
   const advice = danger && (
     <SafetyAdvice danger={danger}>
       <div class="small my-2">{t.onlyPost}</div>
-      <a class="btn btn-danger" href={href} onClick={fillReport}>
-        {t.report}
-      </a>
+      <div class="d-flex flex-wrap gap-2">
+        <a class="btn btn-danger" href={href} onClick={fillReport}>
+          {t.report}
+        </a>
+        {sent?.danger && (
+          <button type="button" class="btn btn-secondary" onClick={sent.dismiss}>
+            {t.dismiss}
+          </button>
+        )}
+      </div>
     </SafetyAdvice>
   );
   return (

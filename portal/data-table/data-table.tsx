@@ -14,6 +14,7 @@ import { type Column, formatSum, formatValue } from "./column.ts";
 import { saveCsv } from "./save-csv.ts";
 import { usePrintedRows } from "./use-printed-rows.ts";
 import { useRows } from "./use-rows.ts";
+import { useSelection } from "./use-selection.ts";
 import { t } from "./words.ts";
 
 export type { Column } from "./column.ts";
@@ -77,11 +78,15 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
   const matches = table.getRowModel().rows;
   const matchingRows = matches.map(({ original }) => original);
   // Only rows that match the filter count as selected, so that an action never affects a row that the filter hides.
-  const selectedRows = matches
+  const tickedRows = matches
     .filter((row) => row.getIsSelected())
     .map(({ original }) => original);
-  const isAllSelected =
-    selectedRows.length > 0 && selectedRows.length === matchingRows.length;
+  const { selectedRows, isAllSelected, selectEveryPage } = useSelection({
+    matchingRows,
+    tickedRows,
+    rowId,
+    remote,
+  });
   const count =
     remote?.count ?? t.shown({ rows: matchingRows.length, total: rows.length });
   const setQuery = (changes: Record<string, string>): void =>
@@ -114,6 +119,11 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
         <span class="small text-body-secondary me-auto px-1" aria-live="polite">
           {selectedRows.length > 0 ? t.selected({ rows: selectedRows.length }) : count}
         </span>
+        {selectEveryPage && (
+          <ActionButton onClick={selectEveryPage}>
+            {t.selectEveryPage({ count })}
+          </ActionButton>
+        )}
         {selectedRows.length > 0 &&
           actions?.(selectedRows, () => table.resetRowSelection(true))}
         <ActionButton onClick={() => exportRows(props, matchingRows, selectedRows)}>

@@ -5,21 +5,19 @@ import { api, type Ticket } from "../api/api.ts";
 import { useAllPages } from "../api/hooks.ts";
 import { ApiError } from "../api/problem.ts";
 import { DeclareIncident } from "../incidents/declare.tsx";
-import { useBuildingById } from "../marketplace/hooks.ts";
+import { inBuilding } from "../shell/address.ts";
+import { usePerson } from "../shell/person.ts";
+import { DangerList, readDangerIds } from "../tickets/danger-list.tsx";
+import { describeReaders } from "../tickets/former-reporters.tsx";
 import { DeferFields, needsSkipStart, readDeferFields } from "../tickets/step.tsx";
-import {
-  formatVisit,
-  hasComingVisit,
-  priorities,
-  statuses,
-  terms,
-} from "../tickets/terms.tsx";
+import { priorities, statuses } from "../tickets/terms.tsx";
 import { explain, t as ticket } from "../tickets/words.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { CheckField, Select, TextArea } from "../ui/fields.tsx";
+import { Select, TextArea } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
+import { formatTicketLabel, MergeFields, merge } from "./merge.tsx";
 import { rejectionMessages, t } from "./words.ts";
 
 export interface Rejection {
@@ -30,8 +28,18 @@ interface BulkResult {
   refused: { id: string; code: string }[];
 }
 
-const formatTicketLabel = ({ number, title }: Ticket): string =>
-  `${terms.numbered({ number })}: ${title}`;
+/** The most tickets that one bulk request takes, and that one merge takes. */
+const [MAX_PER_REQUEST, MAX_MERGED] = [100, 51];
+
+async function sendInParts(
+  ids: string[],
+  send: (ids: string[]) => Promise<BulkResult>,
+): Promise<BulkResult> {
+  const refused: BulkResult["refused"] = [];
+  for (let start = 0; start < ids.length; start += MAX_PER_REQUEST)
+    refused.push(...(await send(ids.slice(start, start + MAX_PER_REQUEST))).refused);
+  return { refused };
+}
 
 export function BulkActions({
   tickets,
@@ -42,16 +50,6 @@ export function BulkActions({
 }): VNode {
   const ids = tickets.map(({ id }) => id);
   const [buildingId = "", otherBuilding] = new Set(tickets.map((row) => row.buildingId));
-  const staff =
-    useAllPages("/members", { query: { buildingId, staff: true } }).data ?? [];
-  const zone = useBuildingById(buildingId)?.timeZone;
-  const visitTimes = new Set(
-    tickets.filter(hasComingVisit).map(({ visitAt }) => visitAt),
-  );
-  const describeChoice = (row: Ticket): string =>
-    row.visitAt && hasComingVisit(row)
-      ? `${formatTicketLabel(row)} (${terms.visit({ when: formatVisit(row.visitAt, zone) })})`
-      : formatTicketLabel(row);
   const toSubmitHandler =
     (change: (values: FormValues) => Promise<BulkResult>) =>
     async (values: FormValues) => {
@@ -67,29 +65,15 @@ export function BulkActions({
       );
     };
   const assign = ({ text }: FormValues): Promise<BulkResult> =>
-    api.post("/tickets/assign", {
-      body: { ids, assigneeId: text("to") === "none" ? null : text("to") },
-    });
-  async function merge({ text }: FormValues): Promise<BulkResult> {
-    const id = text("main");
-    await api.post("/tickets/{id}/merge", {
-      path: { id },
-      body: { duplicateIds: ids.filter((ticketId) => ticketId !== id) },
-    });
-    return { refused: [] };
-  }
+    sendInParts(ids, (ids) =>
+      api.post("/tickets/assign", {
+        body: { ids, assigneeId: text("to") === "none" ? null : text("to") },
+      }),
+    );
   return (
     <>
       <DialogButton title={t.assign} onSubmit={toSubmitHandler(assign)}>
-        <Select
-          name="to"
-          label={ticket.assignee}
-          choices={[
-            ["", t.choose],
-            ...staff.map(({ userId, displayName }) => [userId, displayName] as const),
-            ["none", ticket.nobody],
-          ]}
-        />
+        <AssigneeField tickets={tickets} />
       </DialogButton>
       <DialogButton
         title={t.setStatus}
@@ -105,40 +89,57 @@ export function BulkActions({
           setPriority(ids, text("to") as Ticket["priority"]),
         )}
       >
+        <DangerList tickets={tickets} text={t.staysUrgent} />
         <Select
           name="to"
           label={ticket.priority}
-          initial="normal"
-          choices={Object.entries(priorities)}
+          choices={[["", t.choose], ...Object.entries(priorities)]}
         />
       </DialogButton>
-      {!otherBuilding && tickets.length > 1 && (
+      {!otherBuilding && tickets.length > 1 && tickets.length <= MAX_MERGED && (
         <DialogButton
           title={t.merge}
           explain={{ ...explain, ...rejectionMessages }}
-          onSubmit={toSubmitHandler(merge)}
+          onSubmit={toSubmitHandler((values) =>
+            merge(tickets, values).then(() => ({ refused: [] })),
+          )}
         >
-          <fieldset class="mb-3">
-            <legend class="fs-6">{t.whichStays}</legend>
-            {tickets
-              .toSorted((a, b) => a.number - b.number)
-              .map((row, index) => (
-                <CheckField
-                  key={row.id}
-                  type="radio"
-                  name="main"
-                  value={row.id}
-                  label={describeChoice(row)}
-                  initial={index === 0}
-                />
-              ))}
-            <p class="form-text">{t.mergeHelp}</p>
-          </fieldset>
-          {visitTimes.size > 1 && <p class="alert alert-warning">{t.mergeDropsVisits}</p>}
+          <MergeFields tickets={tickets} />
         </DialogButton>
       )}
-      {!otherBuilding && <DeclareIncident buildingId={buildingId} ticketIds={ids} />}
+      {!otherBuilding && ids.length <= MAX_PER_REQUEST && (
+        <DeclareIncident buildingId={buildingId} ticketIds={ids} />
+      )}
     </>
+  );
+}
+
+/** Offers the staff of the tickets' buildings, and says so if somebody works in only some of them. */
+function AssigneeField({ tickets }: { tickets: Ticket[] }): VNode {
+  const buildings = [
+    ...new Map(tickets.map((row) => [row.buildingId, row.buildingName])),
+  ];
+  const query = buildings[1]
+    ? { everywhere: true }
+    : { buildingId: buildings[0]?.[0], staff: true };
+  const staff = (useAllPages("/members", { query }).data ?? []).flatMap(
+    ({ userId, displayName, buildingIds }) => {
+      const names = buildings
+        .filter(([id]) => buildingIds?.includes(id) ?? true)
+        .map(([, name]) => name);
+      const label =
+        names.length < buildings.length
+          ? `${displayName} (${names.join(", ")})`
+          : displayName;
+      return names.length > 0 ? [[userId, label] as const] : [];
+    },
+  );
+  return (
+    <Select
+      name="to"
+      label={ticket.assignee}
+      choices={[["", t.choose], ...staff, ["none", ticket.nobody]]}
+    />
   );
 }
 
@@ -146,17 +147,17 @@ async function setStatus(tickets: Ticket[], values: FormValues): Promise<BulkRes
   const { text, optional } = values;
   const to = text("to") as Ticket["status"];
   const ids = tickets.filter(({ status }) => status !== to).map(({ id }) => id);
-  if (ids.length === 0) return { refused: [] };
-  return api.post("/tickets/transitions", {
-    body: {
-      ids,
-      to,
-      skipStart: needsSkipStart(tickets, to),
-      reason: optional("reason"),
-      resolution: optional("resolution"),
-      ...(to === "deferred" && readDeferFields(values)),
-    },
-  });
+  const step = {
+    to,
+    skipStart: needsSkipStart(tickets, to),
+    reason: optional("reason"),
+    resolution: optional("resolution"),
+    dangerIds: readDangerIds(values),
+    ...(to === "deferred" && readDeferFields(values)),
+  };
+  return sendInParts(ids, (ids) =>
+    api.post("/tickets/transitions", { body: { ...step, ids } }),
+  );
 }
 
 async function setPriority(
@@ -176,6 +177,7 @@ async function setPriority(
 
 function StatusFields({ tickets }: { tickets: Ticket[] }): VNode {
   const [to, setTo] = useState("in_progress");
+  const changing = tickets.filter(({ status }) => status !== to);
   const note = to === "resolved" ? "resolution" : "reason";
   return (
     <>
@@ -186,13 +188,14 @@ function StatusFields({ tickets }: { tickets: Ticket[] }): VNode {
         choices={Object.entries(statuses)}
         onChange={setTo}
       />
-      {to === "deferred" && (
-        <DeferFields tickets={tickets.filter(({ status }) => status !== to)} />
+      {["deferred", "resolved", "cancelled"].includes(to) && (
+        <DangerList tickets={changing} />
       )}
+      {to === "deferred" && <DeferFields tickets={changing} />}
       <TextArea
         name={note}
         label={ticket[note]}
-        help={ticket.reporterReads}
+        help={describeReaders(...changing)}
         rows={2}
         maxLength={1_000}
         optional={!["resolved", "cancelled", "open"].includes(to)}
@@ -203,6 +206,7 @@ function StatusFields({ tickets }: { tickets: Ticket[] }): VNode {
 
 export function RejectionList({ rejections }: { rejections: Rejection[] }): VNode | null {
   const reasons: Readonly<Record<string, string>> = { ...explain, ...rejectionMessages };
+  const namesBuildings = usePerson().buildings.length > 1;
   if (rejections.length === 0) return null;
   return (
     <div class="alert alert-warning" role="alert">
@@ -210,10 +214,13 @@ export function RejectionList({ rejections }: { rejections: Rejection[] }): VNod
       <ul class="mb-0">
         {rejections.map(({ ticket: row, code }) => (
           <li key={row.id}>
-            <a class="alert-link" href={`/app/tickets/${row.id}`}>
+            <a
+              class="alert-link"
+              href={inBuilding(row.buildingId, `/app/tickets/${row.id}`)}
+            >
               {formatTicketLabel(row)}
-            </a>{" "}
-            – {reasons[code] ?? t.openToSee}
+            </a>
+            {namesBuildings && ` (${row.buildingName})`} – {reasons[code] ?? t.openToSee}
           </li>
         ))}
       </ul>

@@ -44,6 +44,16 @@ const timeColumn = (
   wideOnly: true,
 });
 
+function dueColumn(): Column<Ticket> {
+  const column = timeColumn("due", ticket.due, (row) =>
+    isRunning(row) ? row.dueAt : "",
+  );
+  return {
+    ...column,
+    value: (row) => (row.danger && isRunning(row) ? danger.atOnce : column.value(row)),
+  };
+}
+
 export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
   {
     id: "number",
@@ -166,7 +176,7 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
     ...timeColumn("created", ticket.reported, ({ createdAt }) => createdAt),
     laptopOnly: true,
   },
-  timeColumn("due", ticket.due, (row) => (isRunning(row) ? row.dueAt : "")),
+  dueColumn(),
   {
     ...timeColumn("visit", t.visitTime, ({ visitAt }) => visitAt ?? ""),
     exportOnly: true,
@@ -190,6 +200,12 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
       duplicates
         ?.map((duplicate) => `${describeDuplicate(duplicate)}: ${duplicate.title}`)
         .join("\n"),
+    exportOnly: true,
+  },
+  {
+    id: "danger",
+    header: t.danger,
+    value: (row) => row.danger?.name ?? null,
     exportOnly: true,
   },
 ];

@@ -85,9 +85,10 @@ export function toListParams(query: Query, timeZone: string | undefined): ListPa
 export function Filters(): VNode {
   const { query, route } = useLocation();
   const { me, building } = usePerson();
-  const staff =
-    useAllPages("/members", { query: { buildingId: building?.id, staff: true } }).data ??
-    [];
+  const scope = query.everywhere
+    ? { everywhere: true }
+    : { buildingId: building?.id, staff: true };
+  const staff = useAllPages("/members", { query: scope }).data ?? [];
   const colleagues = staff
     .filter(({ userId }) => userId !== me.id)
     .map(({ userId, displayName }) => [userId, displayName] as const);

@@ -8,6 +8,7 @@ import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
 import { useAllPages, useApi } from "../api/hooks.ts";
 import { readEmergencyAnswer, readPriority } from "../danger/question.tsx";
+import { dropSentTexts } from "../danger/sent-texts.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { type Places, usePlaces } from "../tickets/place-field.tsx";
 import { ProblemFields, readProblem } from "../tickets/problem-fields.tsx";
@@ -71,6 +72,7 @@ function RecordForm({ units, areas }: Places): VNode {
         reporterId: values.optional("reporterId"),
       },
     });
+    if (query.fromPost) dropSentTexts(query.fromPost);
     route(`/app/tickets/${id}`, true);
   }
 

@@ -8,9 +8,10 @@ import { formatDateTime } from "../language/format.ts";
 import { useBuildingById } from "../marketplace/hooks.ts";
 import { MarkAsRead } from "../notifications/mark-as-read.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
+import { DangerList, readDangerIds } from "../tickets/danger-list.tsx";
 import { TicketRows } from "../tickets/rows.tsx";
 import { StatusBadge } from "../tickets/terms.tsx";
-import { t as ticket } from "../tickets/words.ts";
+import { t as ticket, explain as ticketErrors } from "../tickets/words.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
 import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
@@ -78,6 +79,7 @@ function StaffButtons({
   zone: string | undefined;
 }): VNode {
   const path = { id: incident.id };
+  const linkedTickets = useApi("/incidents/{id}/tickets", { path }).data?.items ?? [];
   return (
     <>
       <DialogButton
@@ -103,14 +105,18 @@ function StaffButtons({
         title={ticket.resolve}
         openerKind="primary"
         draft={`incident/${incident.id}`}
-        explain={explain}
-        onSubmit={({ text }) =>
+        explain={{ ...explain, DANGER_UNCONFIRMED: ticketErrors.DANGER_UNCONFIRMED }}
+        onSubmit={(values) =>
           api.post("/incidents/{id}/resolve", {
             path,
-            body: { resolution: text("resolution") },
+            body: {
+              resolution: values.text("resolution"),
+              dangerIds: readDangerIds(values),
+            },
           })
         }
       >
+        <DangerList tickets={linkedTickets} />
         <TextArea
           name="resolution"
           label={ticket.resolution}

@@ -1,11 +1,11 @@
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import { api, type Conversation as Chat, type Message } from "../api/api.ts";
 import { refetchAll, useAllPages, useApi, useList } from "../api/hooks.ts";
 import { Conversation, type TimelineItem } from "../conversation/conversation.tsx";
 import { MessageBubble } from "../conversation/message.tsx";
 import { ReplyForm } from "../conversation/reply-form.tsx";
 import { ReportOffer } from "../danger/offer.tsx";
+import { useSentTexts } from "../danger/sent-texts.ts";
 import { MarkAsRead, useEffectWhenVisible } from "../notifications/mark-as-read.ts";
 import { usePhotos } from "../photos/picker.tsx";
 import {
@@ -37,7 +37,7 @@ function DirectMessages({ chat }: { chat: Chat }): VNode {
   const messages = useList("/conversations/{id}/messages", { path });
   const getFiles = useFiles(messages.data);
   const photos = usePhotos(`message/${chat.id}`);
-  const [sentText, setSentText] = useState("");
+  const sent = useSentTexts(chat.id);
   const [partner, secondPartner] = listOtherParticipants(chat, me.id);
 
   async function send({ text, optional }: FormValues): Promise<void> {
@@ -47,7 +47,7 @@ function DirectMessages({ chat }: { chat: Chat }): VNode {
       body: { body: optional("body"), fileIds: await uploadPhotos(photos) },
     });
     photos.remove(photos.files);
-    if (text("body")) setSentText(text("body"));
+    if (text("body")) sent.add(text("body"));
   }
 
   function toItem(message: Message): TimelineItem {
@@ -103,7 +103,7 @@ function DirectMessages({ chat }: { chat: Chat }): VNode {
           placeholder={t.message}
           onSubmit={send}
           explain={explain}
-          notes={<ReportOffer buildingId={chat.buildingId} sentText={sentText} />}
+          notes={<ReportOffer buildingId={chat.buildingId} sent={sent} />}
         />
       ) : (
         <p class="text-body-secondary mb-0" role="status">

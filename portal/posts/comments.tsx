@@ -3,6 +3,7 @@ import { api, type Post, type PostComment } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { ReportOffer } from "../danger/offer.tsx";
+import { useSentTexts } from "../danger/sent-texts.ts";
 import { formatTimeAgo } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import type { GalleryFile } from "../photos/gallery.tsx";
@@ -32,6 +33,7 @@ export function Comments({ post: { id, buildingId, expired } }: { post: Post }):
   const path = { id };
   const comments = useList("/posts/{id}/comments", { path });
   const getFiles = useFiles(comments.data);
+  const sent = useSentTexts(id);
   return (
     <Card title={t.comments}>
       <ThreadSummary type="post" id={id} comments={comments.data} />
@@ -52,11 +54,15 @@ export function Comments({ post: { id, buildingId, expired } }: { post: Post }):
           explain={explain}
           resetsOnSuccess
           onDone={() => announce(common.sent)}
-          onSubmit={({ text }) =>
-            api.post("/posts/{id}/comments", { path, body: { body: text("body") } })
-          }
+          onSubmit={async ({ text }) => {
+            await api.post("/posts/{id}/comments", {
+              path,
+              body: { body: text("body") },
+            });
+            sent.add(text("body"));
+          }}
         >
-          <ReportOffer buildingId={buildingId}>
+          <ReportOffer buildingId={buildingId} sent={sent}>
             <TextArea
               name="body"
               label={t.comment}

@@ -52,6 +52,12 @@ export function readFormerReporters(
   return {};
 }
 
-/** Returns the help for a field with a reason or a resolution. */
-export const describeReaders = ({ reporterLeft }: Ticket): string =>
-  reporterLeft ? t.reporterSeesStatus : t.reporterReads;
+/** Returns the help for a field with a reason or a resolution, which reporters who have moved out don't get. */
+export function describeReaders(...tickets: Ticket[]): string {
+  const members = tickets.flatMap((ticket) => [ticket, ...(ticket.duplicates ?? [])]);
+  const former = members.filter(({ reporterLeft }) => reporterLeft);
+  if (former.length === 0) return t.reporterReads;
+  if (members.length === 1) return t.reporterSeesStatus;
+  const names = [...new Set(former.map(({ reporterName }) => reporterName))];
+  return `${t.haveLeft({ names: names.join(", "), count: names.length })} ${t.onlyPresentRead}`;
+}

@@ -5,6 +5,7 @@ import { api, type Ticket } from "../api/api.ts";
 import { useAllPages, useApi } from "../api/hooks.ts";
 import { SafetyAdvice } from "../danger/advice.tsx";
 import { readEmergencyAnswer, readPriority } from "../danger/question.tsx";
+import { dropSentTexts } from "../danger/sent-texts.ts";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { withoutBuilding } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
@@ -70,7 +71,7 @@ export default function ReportProblem(): VNode {
  * upload delays neither the staff nor the safety advice.
  */
 function ReportForm({ draft, places }: { draft: string; places: Choices }): VNode {
-  const { path, route } = useLocation();
+  const { path, query, route } = useLocation();
   const photos = usePhotos(draft);
   const [createdTicket, setCreatedTicket] = useState<Ticket>();
 
@@ -83,6 +84,7 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
     const ticket = createdTicket ?? (await api.post("/tickets", { body }));
     setCreatedTicket(ticket);
     dropDraft(draft);
+    if (query.fromPost) dropSentTexts(query.fromPost);
     // Save the photos in the draft of the ticket's reply form, so that the user finds them there if a reload interrupts
     // the upload.
     await saveDraftFiles(toReplyDraft(ticket), photos.files);

@@ -1,6 +1,7 @@
 /** The buttons with which the staff work on a ticket. */
 import type { VNode } from "preact";
 import { api, type Ticket } from "../api/api.ts";
+import { DangerMark } from "../danger/mark.tsx";
 import { toInstant, toWallClock } from "../marketplace/wall-clock.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
@@ -14,7 +15,6 @@ import {
   FormerReportersField,
   readFormerReporters,
 } from "./former-reporters.tsx";
-import { postComment } from "./send-reply.ts";
 import {
   DeferFields,
   MAX_REASON_LENGTH,
@@ -112,27 +112,21 @@ function VisitButton({ ticket, zone }: Props): VNode {
   );
 }
 
-/**
- * Lets the staff declare a false alarm. It sends the reporter a message, and ends the danger by lowering the priority.
- * Resolving is optional, because the problem behind the alarm may still need work.
- */
+/** Lets the staff declare a false alarm. Resolving is optional, because the problem behind the alarm may still need work. */
 function FalseAlarmButton({ ticket }: { ticket: Ticket }): VNode {
-  const path = { id: ticket.id };
-  const { resolve } = useWorkActions(ticket);
+  const { takeOver } = useWorkActions(ticket);
   async function send(values: FormValues): Promise<void> {
-    const comment = {
-      body: values.text("answer"),
+    const body = {
+      message: values.text("answer"),
+      resolve: values.has("resolves"),
       ...readFormerReporters(ticket, values),
     };
-    if (comment.toFormerReporter || !values.has("resolves"))
-      await postComment(ticket, comment);
-    if (values.has("resolves")) await resolve(comment.body);
-    // Lower the priority last. That ends the danger and so removes this dialog, which could then not show an error of a
-    // later request.
-    await api.patch("/tickets/{id}", { path, body: { priority: "normal" } });
+    if (body.resolve) await takeOver();
+    await api.post("/tickets/{id}/false-alarm", { path: { id: ticket.id }, body });
   }
   return (
     <DialogButton title={t.falseAlarm} explain={explain} onSubmit={send}>
+      <DangerMark danger={ticket.danger} />
       <p>{t.falseAlarmHelp}</p>
       <TextArea
         name="answer"

@@ -33,15 +33,19 @@ export function useWorkActions(ticket: Ticket) {
     (grant) =>
       grant.buildingId === buildingId && ["staff", "manager"].includes(grant.role),
   );
-  async function assignAndTransition(transition: Transition): Promise<void> {
+  async function takeOver(): Promise<void> {
     if (!assigneeId && canBeAssignee)
       await api.post("/tickets/{id}/assign", {
         path: { id },
         body: { assigneeId: me.id },
       });
+  }
+  async function assignAndTransition(transition: Transition): Promise<void> {
+    await takeOver();
     await transitionTicket(ticket, transition);
   }
   return {
+    takeOver,
     begin: () => assignAndTransition({ to: "in_progress" }),
     resolve: (resolution: string) =>
       assignAndTransition({

@@ -1,6 +1,8 @@
 /** The status region, in which toasts appear and from which screen readers learn the result of an action. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { withoutBuilding } from "../shell/address.ts";
 import { common } from "./words.ts";
 
 const TOAST_DURATION_MS = 4_000;
@@ -8,6 +10,8 @@ const TOAST_DURATION_MS = 4_000;
 interface Status {
   text: string;
   kind: "toast" | "request" | "spoken";
+  /** The path of the screen to which a request belongs. */
+  screen?: string;
 }
 
 const CLASSES: Readonly<Record<Status["kind"], string>> = {
@@ -17,14 +21,17 @@ const CLASSES: Readonly<Record<Status["kind"], string>> = {
   spoken: "visually-hidden",
 };
 
+const getScreen = (): string => withoutBuilding(location.pathname);
+
 const show = (detail: Status): void =>
   void dispatchEvent(new CustomEvent("toast", { detail }));
 
 /** Briefly confirms an action that has no other visible result. */
 export const showToast = (text: string): void => show({ text, kind: "toast" });
 
-/** Shows a message that asks the user to do something. It stays until the user dismisses it. */
-export const showRequest = (text: string): void => show({ text, kind: "request" });
+/** Shows a message that asks the user to do something. It stays until the user dismisses it, or leaves the screen. */
+export const showRequest = (text: string): void =>
+  show({ text, kind: "request", screen: getScreen() });
 
 /** Tells screen readers of a result that other users see on the page. */
 export const announce = (text: string): void => show({ text, kind: "spoken" });
@@ -39,6 +46,11 @@ export function Toasts(): VNode {
   const [statuses, setStatuses] = useState<(Status & { id: number })[]>([]);
   const remove = (isRemoved: (status: Status) => boolean): void =>
     setStatuses((all) => all.filter((status) => !isRemoved(status)));
+  const { path } = useLocation();
+  useEffect(
+    () => remove(({ screen }) => screen !== undefined && screen !== getScreen()),
+    [path],
+  );
   useEffect(() => {
     let lastId = 0;
     function add(event: Event): void {

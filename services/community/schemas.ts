@@ -249,4 +249,10 @@ export const MemberSchema = Type.Object({
         "The units in which the member lives. Returned only to the building's staff.",
     }),
   ),
+  buildingIds: Type.Optional(
+    Type.Array(Id, {
+      description:
+        "The caller's buildings in which the member works. Returned only with `everywhere`.",
+    }),
+  ),
 });

@@ -109,6 +109,12 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "It joins the results of all machines, and each has one row.",
   },
   {
+    asked: /^\/members\?everywhere/,
+    reads: "community.people",
+    growsWith: ["buildings", "sort"],
+    why: "It lists the staff of all the caller's buildings.",
+  },
+  {
     asked: /^\/users\?q /,
     reads: "iam.users",
     growsWith: ["buildings", "years"],

@@ -56,6 +56,12 @@ export const peopleActions = {
       staff: Type.Optional(
         Type.Boolean({ description: "If true, lists only managers and staff." }),
       ),
+      everywhere: Type.Optional(
+        Type.Boolean({
+          description:
+            "If true, lists the managers and staff of all buildings in which the caller works. The other filters are ignored.",
+        }),
+      ),
       ...pagingParams,
     },
     result: pageOf(MemberSchema),

@@ -6,12 +6,20 @@ import { expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { PNG } from "#harness/product";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
-import { look, openBrowser, PHONE } from "../../support/fixtures/portal.ts";
-import { toggleDetails } from "../../support/fixtures/portal-steps.ts";
+import { DESK, look, openBrowser, PHONE } from "../../support/fixtures/portal.ts";
+import {
+  button,
+  download,
+  link,
+  row,
+  sees,
+  submitDialog,
+  toggleDetails,
+} from "../../support/fixtures/portal-steps.ts";
 import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const { rest, admin, manager, unitId } = await setUp((defer) =>
+const { rest, admin, manager, buildingId, unitId } = await setUp((defer) =>
   openHouse(defer, {}, { services: ["tickets", "community", "stream"] }),
 );
 const { logIn } = await setUp((defer) => openBrowser(defer, rest.url));
@@ -123,7 +131,7 @@ describeInChromium("tickets, posts and comments that seem to report a danger", (
     expect(await listManagerNotifications(page)).toContain("danger_alert");
 
     const path = `/tickets/${page.url().slice(-36)}`;
-    await rest.as(manager).patch(path, { priority: "low" });
+    await rest.as(manager).post(`${path}/false-alarm`, { message: "Nichts gefunden." });
     await advice(page, "Gashahn").waitFor({ state: "detached" });
     await page.locator("[name=body]").fill(GAS);
     await advice(page, "Gashahn").waitFor();
@@ -229,7 +237,10 @@ describeInChromium("tickets, posts and comments that seem to report a danger", (
     "a comment about a danger makes a downgraded ticket urgent again, even if the last check of its text %s",
     async (_, limit) => {
       const path = await report(GAS);
-      await rest.ok(200, rest.as(manager).patch(path, { priority: "normal" }));
+      await rest.ok(
+        200,
+        rest.as(manager).post(`${path}/false-alarm`, { message: "Nichts gefunden." }),
+      );
       const page = await open(`/app${path}`);
       await page.locator("[name=body]").fill(GAS);
       await advice(page, "Gashahn").waitFor();
@@ -346,5 +357,152 @@ describeInChromium("tickets, posts and comments that seem to report a danger", (
       );
     }
     await look(page, "danger-first");
+  });
+});
+
+describeInChromium("dangers in messages, withdrawals and steps for many tickets", () => {
+  const post = async (person, path: string, body: object) =>
+    (await rest.as(person).post(path, body)).body;
+  const report = (title: string, person = ann) =>
+    post(person, "/tickets", { unitId, category: "other", title, description: title });
+  const read = async ({ id }) => (await rest.as(manager).get(`/tickets/${id}`)).body;
+  async function addResident(name: string) {
+    const person = await rest.newPerson(admin, name);
+    await rest.moveIn(person, manager, unitId);
+    return person;
+  }
+  async function selectAll(query: string): Promise<Page> {
+    const page = await logIn(manager, `/app/desk?${query}`, { viewport: DESK });
+    await page.getByLabel("Select all").check();
+    return page;
+  }
+
+  it("the advice for a private message stays until its author reports or hides it, and no notice of a ticket covers it", async () => {
+    const ida = await addResident("Ida");
+    const chat = await post(ida, "/conversations", {
+      buildingId,
+      participantIds: [ann.id],
+    });
+    const page = await logIn(
+      ida,
+      `/app/tickets/${(await report("A loose knob", ida)).id}`,
+    );
+    await toggleDetails(page);
+    await button(page, "Withdraw ticket").click();
+    await submitDialog(page, {
+      Reason: "Forget the knob. It smells of gas in the kitchen.",
+    });
+    await sees(page, "A reported danger stays open");
+    await sees(page, "The staff have been alerted.");
+    await look(page, "danger-in-withdrawal");
+    await page.locator("a[data-back]").click();
+    await page
+      .getByRole("status")
+      .getByText("danger stays open")
+      .waitFor({ state: "detached" });
+
+    const openChat = () => page.goto(`${rest.url}/app/conversations/${chat.id}`);
+    async function send(text: string) {
+      await page.locator("[name=body]").fill(text);
+      await submit(page);
+      await page.getByRole("log").getByText(text).waitFor();
+      await page.locator("#content [type=submit][aria-disabled=false]").waitFor();
+    }
+    await openChat();
+    for (const text of ["It smells of gas in the cellar.", "Are you at home?"])
+      await send(text);
+    await page.reload();
+    await button(page, "Hide this advice").waitFor();
+    await look(page, "danger-message");
+    await link(page, "Report it to the staff").click();
+    await submit(page);
+    await page.waitForURL(/tickets\/[\da-f-]{36}/);
+    expect((await read({ id: page.url().slice(-36) })).description).toBe(
+      "It smells of gas in the cellar.\nAre you at home?",
+    );
+    await openChat();
+    await page.getByRole("log").getByText("Are you at home?").waitFor();
+    expect(await advice(page, "112").count()).toBe(0);
+    await send("Now there is a fire in the cellar.");
+    await button(page, "Hide this advice").click();
+    await advice(page, "112").waitFor({ state: "detached" });
+  });
+
+  it("a bulk step names a danger first, leaves it urgent, and says who has moved out", async () => {
+    const tom = await addResident("Tom");
+    const [gas] = [
+      await report("Oven: it smells of gas"),
+      await report("Oven door", tom),
+    ];
+    await rest.moveOut(tom);
+    const page = await selectAll("text=oven");
+    expect(await download(page, "Export")).toMatch(/,At once,.*,Gas\r\n/);
+    await button(page, "Change priority").click();
+    await sees(page, "report a danger, and stay urgent");
+    await look(page, "bulk-priority");
+    await submitDialog(page, { Priority: "Normal" });
+    await advice(page, "press “False alarm”").waitFor();
+    expect((await read(gas)).danger.kind).toBe("gas");
+    await page.getByLabel("Select all").check();
+    await button(page, "Change status").click();
+    await page.getByRole("dialog").getByLabel("Status").selectOption("Resolved");
+    await advice(page, "takes reported dangers off the desk")
+      .getByText("Oven: it smells")
+      .waitFor();
+    await sees(page, "Tom has moved out.");
+    await look(page, "bulk-status");
+    await submitDialog(page, { "What was done": "A new hose." });
+    expect((await read(gas)).status).toBe("resolved");
+  });
+
+  it("a merge preselects the open ticket, and asks before a resolved one resolves it", async () => {
+    const [resolved, open] = [await report("Sink one"), await report("Sink two")];
+    await post(manager, `/tickets/${resolved.id}/transitions`, {
+      to: "resolved",
+      resolution: "A new seal.",
+      skipStart: true,
+    });
+    const page = await selectAll("text=sink&status=all");
+    await button(page, "Merge").click();
+    expect(await page.getByLabel("Sink two (Open").isChecked()).toBe(true);
+    await page.getByLabel("Sink one (Resolved").check();
+    await page.getByLabel("No, open it again").check();
+    await look(page, "merge-resolved");
+    await submitDialog(page);
+    expect([await read(resolved), await read(open)]).toMatchObject([
+      { status: "open" },
+      { status: "open", mergedInto: { id: resolved.id } },
+    ]);
+  });
+
+  it("a manager of two buildings selects every page, is offered the staff of both, and reads where a ticket was refused", async () => {
+    const oak = await post(admin, "/buildings", {
+      name: "Oak",
+      address: "2 Oak Street",
+      timeZone: "UTC",
+      managerId: manager.id,
+    });
+    const otto = await rest.newPerson(admin, "Otto");
+    await post(admin, `/users/${otto.id}/roles`, { role: "staff", buildingId: oak.id });
+    await rest.settled();
+    const area = await post(admin, `/buildings/${oak.id}/common-areas`, { name: "Hall" });
+    const lamp = { category: "other", title: "Bulb", description: "Dark." };
+    await report("Bulb at home");
+    for (let count = 0; count < 26; count++)
+      await post(admin, "/tickets", { ...lamp, unitId: area.id });
+    await rest.renew(manager);
+    const page = await selectAll("text=bulb&everywhere=1");
+    await page
+      .locator("search option", { hasText: "Otto" })
+      .waitFor({ state: "attached" });
+    await button(page, "Select every page (27 tickets)").waitFor();
+    await look(page, "select-every-page");
+    await button(page, "Select every page (27 tickets)").click();
+    await sees(page, "27 selected");
+    await button(page, "Assign").click();
+    await submitDialog(page, { "Assigned to": "Otto (Oak)" });
+    await sees(page, "26 tickets were changed.");
+    await row(page, /Bulb at home \(.+\) – This person does not work/).waitFor();
+    await look(page, "refused-building");
   });
 });

@@ -1,7 +1,7 @@
 import type { Db, Filter } from "mongodb";
 import { ForbiddenError } from "#backbone/basics";
 import { RIGHTS } from "#shared/access/rights";
-import { belongsTo, isStaffOf } from "#shared/actor";
+import { type Actor, belongsTo, buildingsOf, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { nameKey } from "#shared/text/name-key";
@@ -12,7 +12,8 @@ import { listUnitIds, type PersonDoc, viewMember } from "../people.ts";
 export const listMembers = implement(
   "community.listMembers",
   async ({ params, actor, store }) => {
-    const { q: query, unitId, staff: onlyStaff, ...request } = params;
+    const { q: query, unitId, staff: onlyStaff, everywhere, ...request } = params;
+    if (everywhere) return listColleagues(store.db, actor, request);
     const buildingId = resolveBuildingId(actor, params.buildingId, "visit");
     if (unitId !== undefined && !isStaffOf(actor, buildingId))
       throw new ForbiddenError("Only the building's staff may list a unit's residents.");
@@ -48,6 +49,31 @@ export const listMembers = implement(
     }));
   },
 );
+
+function listColleagues(db: Db, actor: Actor, request: Parameters<typeof findPage>[2]) {
+  const ownIds = buildingsOf(actor, "desk");
+  const buildingId = ownIds === "all" ? { $gt: "" } : { $in: ownIds };
+  const filter = {
+    deleted: false,
+    roles: { $elemMatch: { buildingId, granted: true, role: { $in: RIGHTS.desk } } },
+  };
+  return findPage(people(db), filter, request, ({ _id: userId, displayName, roles }) => {
+    const grants = roles.flatMap(({ role, buildingId, granted }) =>
+      granted &&
+      buildingId &&
+      (role === "staff" || role === "manager") &&
+      isStaffOf(actor, buildingId)
+        ? [{ role, buildingId }]
+        : [],
+    );
+    return {
+      userId,
+      displayName,
+      roles: [...new Set(grants.map(({ role }) => role))],
+      buildingIds: [...new Set(grants.map(({ buildingId }) => buildingId))],
+    };
+  });
+}
 
 /**
  * Returns the ids of the members whose name has a word that begins with the query. Names are normalised before the
