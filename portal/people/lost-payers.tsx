@@ -1,7 +1,4 @@
-/**
- * Warns about flats that have lost their owner or tenant. In data of earlier releases, a person who has deleted their
- * user account is missing from the flat.
- */
+/** Warns about flats whose owner or tenant is missing, because the entry was deleted with the user account. */
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { formatDay } from "../language/format.ts";

@@ -1,4 +1,3 @@
-import { scheduleRetiredBuildings } from "#shared/directory/retired-buildings";
 import { domain } from "#shared/domain/domain";
 import { correctTimeZonesJob } from "./accounts/correct-time-zones.ts";
 import { deleteAgainJob } from "./accounts/delete-account.ts";
@@ -16,8 +15,8 @@ import { checkTermJob, scheduleTermChecks } from "./migrations/check-terms.ts";
 import { deleteOrphanedInvitations } from "./migrations/delete-orphaned-invitations.ts";
 import { lowercaseRoleBuildingIds } from "./migrations/lowercase-building-ids.ts";
 import { removeOverwrittenPasswords } from "./migrations/remove-overwritten-passwords.ts";
+import { scheduleRetiredBuildings } from "./migrations/retired-buildings.ts";
 import { resetJob } from "./passwords/reset.ts";
-import { managers } from "./roles/managers.ts";
 import { retiredBuildingsJob } from "./roles/retired-buildings.ts";
 
 export default domain(iam, {
@@ -27,11 +26,9 @@ export default domain(iam, {
     deleteOrphanedInvitations,
     removeOverwrittenPasswords,
     scheduleTermChecks,
+    scheduleRetiredBuildings,
   ],
-  async prepare(backbone) {
-    await ensureFirstAdmin(backbone);
-    await scheduleRetiredBuildings(backbone, "iam", managers);
-  },
+  prepare: ensureFirstAdmin,
   deps: createDeps,
   broadcasts: {
     async [KEYS_CHANGED]({ loadSecrets, cache }) {

@@ -12,7 +12,10 @@ import { workTimerJob } from "./jobs/change.ts";
 import { dropPhotoJob, PHOTOS } from "./listings/photos.ts";
 import { documentCleaning, photoCleaning } from "./migrations/clean-files.ts";
 import { ensureObjections } from "./migrations/ensure-objections.ts";
-import { eraseProviderTexts } from "./migrations/erase-provider-texts.ts";
+import {
+  eraseProviderTexts,
+  markProviderReasons,
+} from "./migrations/erase-provider-texts.ts";
 import { markBuildingOrders } from "./migrations/mark-building-orders.ts";
 import { noteDecidedDisputes } from "./migrations/note-decided-disputes.ts";
 import { startMetricSampling } from "./ops/sample.ts";
@@ -30,6 +33,7 @@ export default domain(marketplace, {
     noteDecidedDisputes,
     photoCleaning.migration,
     documentCleaning.migration,
+    markProviderReasons,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(backbone.database("marketplace"), PHOTOS, backbone.clock());

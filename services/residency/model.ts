@@ -32,11 +32,8 @@ export interface BuildingDoc extends ResourceDoc {
   contact?: string | null;
   /** Whether newcomers can find the building in the search. If absent, they can. */
   findable?: boolean;
-  /**
-   * The words of the name and address, by which the search finds the building. Buildings from earlier releases get them
-   * from a migration at startup.
-   */
-  words?: string[];
+  /** The words of the name and address, by which the search finds the building. */
+  words: string[];
   /** When the building was retired. It is null or absent while the building is in use. */
   retiredAt?: Date | null;
 }
@@ -71,10 +68,7 @@ export interface UnitDoc extends ResourceDoc {
   firstDay?: string | null;
   /** When a manager set `firstDay`. If absent, it was set when the unit was created. */
   firstDaySetAt?: Date;
-  /**
-   * The history of the unit's retirements and returns to use. Units that an earlier release retired have only
-   * `retiredAt`.
-   */
+  /** The unit's retirements and returns to use. The field is absent until the first retirement. */
   useChanges?: UnitUseChange[];
   /** The retirements that were undone as mistakes, each with the times at which it was entered and undone. */
   undoneRemovals?: { at: string; undoneAt: string }[];
@@ -105,17 +99,14 @@ export interface CodeDoc {
   recordId?: string;
   /**
    * For a unit's code: the people who were listed without an account when it was created. A later difference reveals a
-   * move-out or a sale. Codes from earlier releases don't have the field.
+   * move-out or a sale.
    */
   listed?: { recordId: string; hasLeft: boolean }[];
   maxUses: number;
   uses: number;
   expiresAt: Date;
   revokedAt: Date | null;
-  /**
-   * The manager who created the code. It is absent in codes from earlier releases, and after that manager's account was
-   * deleted.
-   */
+  /** The manager who created the code, if known. Deleting that manager's account removes the field. */
   createdBy?: string;
   createdAt: Date;
 }
@@ -181,7 +172,7 @@ export interface ResidencyDoc extends ResourceDoc {
   isRestored?: true;
   /** The person whom the resident has asked the managers to add. It is cleared by the decision or the residency's end. */
   partnerRequest?: { name: string; email: string } | null;
-  /** Set if the retirement of the unit or building has ended the residency. Earlier releases did not set it. */
+  /** Set if the retirement of the unit or building has ended the residency. */
   isVacated?: true;
   /**
    * The details of the person's contact, which was deleted, at the latest when the residency ended. An import

@@ -19,6 +19,10 @@ import {
   eraseDeletedSellers,
   eraseDeletedSellersJob,
 } from "./migrations/predecessor-details.ts";
+import {
+  completeUnitHistories,
+  markVacatedResidencies,
+} from "./migrations/retirements.ts";
 import { ensureSearchWords } from "./migrations/search-words.ts";
 import { ensureShares } from "./migrations/shares.ts";
 import { ensureUnitNames } from "./migrations/unit-names.ts";
@@ -47,6 +51,9 @@ export default domain(residency, {
     documentCleaning.migration,
     confirmFirstDays,
     eraseDeletedSellers,
+    reextractOutdatedTexts,
+    completeUnitHistories,
+    markVacatedResidencies,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(
@@ -54,7 +61,6 @@ export default domain(residency, {
       REVISIONS,
       backbone.clock(),
     );
-    await reextractOutdatedTexts(backbone);
   },
   jobs: [
     moveInJob,

@@ -15,10 +15,8 @@ const INDEX_ID = "index";
 
 export interface Rebuild {
   generation: number;
-  /**
-   * The version of the rules for splitting texts into words that this rebuild uses. If it is absent, the version is 1.
-   */
-  rules?: number;
+  /** The version of the rules for splitting texts into words that this rebuild uses. */
+  rules: number;
   /**
    * In the phase `log`, the rebuild indexes the events in the event log. In the phase `merge`, it adds the live index's
    * documents, because the log lacks old events.
@@ -34,18 +32,15 @@ export interface Rebuild {
 export interface IndexDoc {
   _id: string;
   live: number;
-  /**
-   * The version of the rules for splitting texts into words with which the live generation was built. If it is absent,
-   * the version is 1.
-   */
-  rules?: number;
+  /** The version of the rules for splitting texts into words with which the live generation was built. */
+  rules: number;
   rebuild: Rebuild | null;
   /** The result of the last rebuild that has ended, or null if there was none. */
   last: RebuildResult | null;
 }
 interface RebuildResult {
-  /** The generation (version of the index) that the rebuild has filled. It is absent in records from earlier releases. */
-  generation?: number;
+  /** The generation (version of the index) that the rebuild has filled. */
+  generation: number;
   startedAt: Date;
   finishedAt: Date;
   events: number;
@@ -103,7 +98,7 @@ export async function ensureIndex(db: Db): Promise<void> {
 export const nextGeneration = ({ live, last }: IndexDoc): number =>
   Math.max(live, last?.generation ?? 0) + 1;
 
-export const isOutdated = ({ rules = 1 }: Pick<IndexDoc, "rules">): boolean =>
+export const isOutdated = ({ rules }: Pick<IndexDoc, "rules">): boolean =>
   rules < WORD_RULES_VERSION;
 
 export async function readIndex(db: Db): Promise<IndexDoc> {

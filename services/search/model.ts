@@ -34,7 +34,7 @@ export interface SearchDoc {
   readers: string[];
   title: string;
   body: string;
-  /** The number of a ticket. It is absent for other types, and in an index that an earlier release has built. */
+  /** The number of a ticket. It is absent for other types. */
   number?: number;
   /**
    * The number of reviews and the average rating of a tradesperson, or of one of their listings. It is absent for other

@@ -202,7 +202,7 @@ async function mergeLivePage(
       await tx.schedule(buildStepJob(generation, step + 1));
       return;
     }
-    const { startedAt, events, rules = 1 } = rebuild;
+    const { startedAt, events, rules } = rebuild;
     const rebuildResult = {
       generation,
       startedAt,
@@ -212,8 +212,7 @@ async function mergeLivePage(
     };
     await saveIndex(tx, { live: generation, rules, rebuild: null, last: rebuildResult });
     await dropLater(tx, liveGeneration);
-    // If an earlier release started this rebuild with older rules for splitting texts into words, another rebuild is
-    // needed.
+    // If the rules for splitting texts into words have changed during this rebuild, another one is needed.
     if (isOutdated({ rules })) await tx.schedule(renewalJob);
   };
 }

@@ -6,6 +6,7 @@ import "./deps.ts";
 import { ensureIndex } from "./generation.ts";
 import { onDocument } from "./handlers/on-document.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
+import { completeIndex } from "./migrations/complete-index.ts";
 import { pruneJob } from "./prune.ts";
 import { dropJob, rebuildJob } from "./rebuild.ts";
 import { renewIfOutdated, renewJob } from "./renewal.ts";
@@ -13,6 +14,7 @@ import { forgetOwner } from "./repository.ts";
 
 export default domain(search, {
   indexes: ensureIndex,
+  migrations: [completeIndex],
   deps: ({ backbone }) => ({ languages: backbone.env.SEARCH_LANGUAGES }),
   prepare: renewIfOutdated,
   jobs: [

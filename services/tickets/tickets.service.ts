@@ -1,6 +1,5 @@
 import { createLeavingHandler } from "#shared/access/holdings";
 import { createNameHandlers } from "#shared/directory/name-handlers";
-import { scheduleRetiredBuildings } from "#shared/directory/retired-buildings";
 import { domain } from "#shared/domain/domain";
 import { deleteOrphanedFiles } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
@@ -30,11 +29,12 @@ import {
   checkEarlierRecordings,
   scheduleRecordingCheck,
 } from "./migrations/recordings.ts";
+import { scheduleRetiredBuildings } from "./migrations/retired-buildings.ts";
 import { upgradeDesk } from "./migrations/upgrade-desk.ts";
 import { backfillAwaitsReply } from "./migrations/upgrade-reply-marks.ts";
 import { upgradeTickets } from "./migrations/upgrade-tickets.ts";
 import { watchMovedDeadlines } from "./migrations/watch-deadlines.ts";
-import { counters, TICKETS } from "./repository.ts";
+import { TICKETS } from "./repository.ts";
 import { copyRetiredBuildings, onRetirement } from "./retired-buildings.ts";
 import { ensureTeamIndexes } from "./teams/team.ts";
 import { ticketTimers } from "./timer-jobs.ts";
@@ -70,6 +70,7 @@ export default domain(tickets, {
     attachmentCleaning.migration,
     convertTickets,
     watchMovedDeadlines,
+    scheduleRetiredBuildings,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(
@@ -77,7 +78,6 @@ export default domain(tickets, {
       ATTACHMENTS,
       backbone.clock(),
     );
-    await scheduleRetiredBuildings(backbone, "tickets", counters);
   },
   deps: ({ backbone }) => ({
     dailyLimit: new DailyLimit(backbone.env.RATE_LIMIT_PER_MINUTE),

@@ -4,7 +4,6 @@ import { REASONS } from "#shared/reasons";
 import { history } from "../history.ts";
 import { cancelOpenOrders, disputeStartedJobs, PRIVATE_ORDERS } from "../leaving.ts";
 import { deletePhotos } from "../listings/photos.ts";
-import { WITH_PROVIDER_REASON } from "../provider-reason.ts";
 import { saveProvider } from "../providers/events.ts";
 import { closeProvider } from "../providers/model.ts";
 import {
@@ -62,7 +61,12 @@ export const onUserDeleted = {
       { $set: blankProviderFields },
     );
     await jobs(tx).updateMany(
-      { providerUserId: userId, ...WITH_PROVIDER_REASON },
+      {
+        providerUserId: userId,
+        isProviderReason: true,
+        status: { $in: ["in_progress", "delivered", "cancelled"] },
+        reason: { $nin: Object.values(REASONS) },
+      },
       { $set: { reason: null } },
     );
     await jobs(tx).updateMany(

@@ -102,10 +102,7 @@ export const jobEvents = {
   }),
   /** Published for every change of a job's status. When a paid job is booked, `job.booked` is published as well. */
   "job.status_changed": statusChange,
-  /**
-   * Follows `job.status_changed` if a dispute is decided in part. A billing node of release 1.9.0 ignores the
-   * `refundAmount` of a completed job, but can't take this event, so the event waits for a newer node.
-   */
+  /** Follows `job.status_changed` if a dispute is decided in part. */
   "job.price_reduced": statusChange,
   /** Published when one side proposes another time for a booked job. `job.moved` follows if the other side accepts. */
   "job.move_proposed": event(moveFields),

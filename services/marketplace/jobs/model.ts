@@ -44,7 +44,7 @@ export interface JobDoc extends ResourceDoc, Span {
   ticketId: string | null;
   status: JobStatus;
   reason: string | null;
-  /** Whether the provider has given `reason`. Jobs that releases up to 1.7.0 have last changed don't have the field. */
+  /** Whether the provider has given `reason`. */
   isProviderReason?: boolean;
   /** The reason for the dispute, once it is decided. Until then, it is in `reason`. */
   complaint?: string | null;

@@ -1,7 +1,19 @@
-import type { Migration } from "#backbone/support";
+import type { Filter } from "mongodb";
+import { type Migration, WITHOUT_DEADLINE } from "#backbone/support";
+import { REASONS } from "#shared/reasons";
 import { history } from "../history.ts";
-import { WITH_PROVIDER_REASON } from "../provider-reason.ts";
+import type { JobDoc } from "../jobs/model.ts";
 import { jobs, listings, providers } from "../repository.ts";
+
+/**
+ * Matches the jobs whose `reason` the provider may have written. Only these statuses can be set by a provider. A job
+ * that a release up to 1.7.0 has last changed matches unless its history has shown another author.
+ */
+const WITH_PROVIDER_REASON: Filter<JobDoc> = {
+  status: { $in: ["in_progress", "delivered", "cancelled"] },
+  isProviderReason: { $ne: false },
+  reason: { $nin: [null, ...Object.values(REASONS)] },
+};
 
 /** A migration that erases the texts that releases up to 1.7.0 kept after a provider had deleted their account. */
 export const eraseProviderTexts: Migration = async (db) => {
@@ -29,5 +41,14 @@ export const eraseProviderTexts: Migration = async (db) => {
   await jobs(db).updateMany(
     { providerUserId: null, ...WITH_PROVIDER_REASON },
     { $set: { reason: null } },
+  );
+};
+
+/** Counts a reason whose author is unknown as the provider's, so that deleting the provider's account erases it. */
+export const markProviderReasons: Migration = async (db) => {
+  await jobs(db).updateMany(
+    { ...WITH_PROVIDER_REASON, isProviderReason: { $exists: false } },
+    { $set: { isProviderReason: true } },
+    WITHOUT_DEADLINE,
   );
 };

@@ -64,7 +64,7 @@ const upload = {
     Type.Boolean({
       default: true,
       description:
-        "Whether to notify the document's readers. Send false when importing old documents, for example.",
+        "Whether to notify the document's readers. Send false when importing an archive, for example.",
     }),
   ),
 };
@@ -123,7 +123,7 @@ export const documentActions = {
     rest: { method: "PATCH", path: "/documents/{id}" },
   }),
   reviseDocument: action({
-    summary: "Replace the file of a document; earlier versions remain available",
+    summary: "Replace the file of a document; its previous files remain available",
     access: "manager",
     params: { id: Id, ...upload },
     result: BuildingDocumentSchema,

@@ -31,10 +31,7 @@ export interface DocumentDoc extends ResourceDoc {
   text: Static<typeof BuildingDocumentSchema>["text"];
   /** The text extracted from the file, split into chunks that the search service indexes separately. */
   pieces: string[];
-  /**
-   * Set if each line of the extracted text is a whole paragraph. Earlier releases stored the page's printed lines
-   * instead, so the text of a document without this flag is extracted again.
-   */
+  /** Set if each line of the extracted text is a whole paragraph. Only the migration `paragraphs.ts` reads it. */
   hasParagraphs?: true;
 }
 interface RevisionFile extends FileMetadata {

@@ -1,6 +1,7 @@
 /** Extracts again the texts of documents without `hasParagraphs`, which were stored line by line. */
 import { isDeepStrictEqual } from "node:util";
-import { type Backbone, type JobKind, type Tx, untilDone } from "#backbone";
+import { type JobKind, type Tx, untilDone } from "#backbone";
+import type { DomainMigration } from "#shared/domain/parts";
 import { publishDocumentChange } from "../documents/events.ts";
 import { applyChanges } from "../documents/model.ts";
 import {
@@ -30,11 +31,8 @@ async function scheduleNextReextraction(
   await tx.schedule({ kind: REEXTRACT_JOB, key: data.fileId, data });
 }
 
-/** Call it at every start, and not as a listed migration, so that an extraction that has timed out is tried again. */
-export const reextractOutdatedTexts = (backbone: Backbone): Promise<void> =>
-  backbone
-    .store("residency", { actorId: "system:residency" })
-    .inTransaction((tx) => scheduleNextReextraction(tx));
+export const reextractOutdatedTexts: DomainMigration<"residency"> = (_db, _, store) =>
+  store.inTransaction((tx) => scheduleNextReextraction(tx));
 
 /**
  * The job that extracts a document's text again, as paragraphs instead of printed lines. It keeps `updatedAt`, because
@@ -48,8 +46,7 @@ export const reextractTextJob: JobKind<"residency", FileJobData> = {
     return async (tx) => {
       await scheduleNextReextraction(tx, documentId);
       const before = await documents(tx).findOne({ _id: documentId });
-      // An empty result can mean that the extraction timed out. The old text is then kept, and the next startup tries
-      // again.
+      // An empty result can mean that the extraction timed out. The old text is then kept.
       if (before?.file.id !== fileId || textChunks.length === 0) return;
       const isSame = isDeepStrictEqual(textChunks, before.pieces);
       const after = isSame

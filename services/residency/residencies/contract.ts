@@ -118,7 +118,7 @@ export const peopleActions = {
         }),
         {
           description:
-            "The building's owners and tenants who are not charged fees, because release 1.1.0 or earlier removed them together with their user account. To resolve an entry, add the person as a contact with `continues`, or set the residency's last day.",
+            "The building's owners and tenants who are not charged fees, because their entry was deleted together with their user account. To resolve an entry, add the person as a contact with `continues`, or set the residency's last day.",
         },
       ),
     }),

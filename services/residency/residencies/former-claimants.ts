@@ -1,7 +1,7 @@
 /** Recognises the requests to join that come from somebody who has moved out of the same unit. */
 import type { Db } from "mongodb";
 import type { ResidencyDoc } from "../model.ts";
-import { contacts, findBuilding, residencies, units } from "../repository.ts";
+import { contacts, findBuilding, residencies } from "../repository.ts";
 import {
   indexPeople,
   listPredecessors,
@@ -29,16 +29,15 @@ export async function findMoveOuts(
   const moveOuts = new Map<string, MoveOut>();
   for (const [buildingId, group] of Map.groupBy(requests, (doc) => doc.buildingId)) {
     const unitId = { $in: group.map((request) => request.unitId) };
-    const [building, unitDocs, contactDocs, ended] = await Promise.all([
+    const [building, contactDocs, ended] = await Promise.all([
       findBuilding(db, buildingId),
-      units(db).find({ _id: unitId }).toArray(),
       contacts(db).find({ unitId }).toArray(),
       residencies(db)
         .find({ unitId, status: { $in: ["ended", "revoked"] } })
         .toArray(),
     ]);
     const accounts = await loadAccounts([...group, ...ended].map(({ userId }) => userId));
-    const place = { building, units: unitDocs, accounts };
+    const place = { building, accounts };
     const today = toLocalDay(now, building.timeZone);
     const former = [
       ...(await loadFormerPeople(db, place, now, { unitId })),

@@ -2,7 +2,7 @@
 import { CHUNK_SIZE } from "#backbone/basics";
 import type { DbOrTx } from "#shared/mongo/collection";
 import { formerStays } from "../contacts/former-stays.ts";
-import { ACCOUNT_DELETED, type BuildingDoc, type UnitDoc } from "../model.ts";
+import { ACCOUNT_DELETED, type BuildingDoc } from "../model.ts";
 import { removedContacts, residencies } from "../repository.ts";
 import {
   type KnownPerson,
@@ -14,8 +14,7 @@ import { toLocalDay } from "./stay.ts";
 
 interface Place {
   building: BuildingDoc;
-  units: readonly UnitDoc[];
-  /** The accounts of the people who have ever joined these units. */
+  /** The accounts of the people who have ever joined its units. */
   accounts: ReadonlyMap<string, Account>;
 }
 
@@ -25,7 +24,7 @@ interface Place {
  */
 export async function loadFormerPeople(
   source: DbOrTx,
-  { building: { _id: buildingId, timeZone }, units, accounts }: Place,
+  { building: { _id: buildingId, timeZone }, accounts }: Place,
   now: Date,
   unitFilter: { unitId?: { $in: string[] } } = {},
 ): Promise<KnownPerson[]> {
@@ -44,20 +43,11 @@ export async function loadFormerPeople(
       options,
     )
     .toArray();
-  // Residencies from earlier releases lack `isVacated`, but have ended at the very time of a retirement.
-  const retirementTimes = new Set([
-    ...archivedContacts.map(({ removedAt }) => removedAt?.toISOString()),
-    ...units.flatMap(({ useChanges = [], undoneRemovals = [] }) => [
-      ...useChanges.flatMap(({ value, at, clearedAt = at }) => (value ? [] : clearedAt)),
-      ...undoneRemovals.map(({ at }) => at),
-    ]),
-  ]);
   const today = toLocalDay(now, timeZone);
   const hasPassed = (day: string | null | undefined): boolean => !!day && day < today;
   const formerResidents = endedResidencies.flatMap((residency) => {
     const { _id, userId, to = null, updatedAt, isVacated, reason, listedAs } = residency;
-    const isRetired = isVacated || retirementTimes.has(updatedAt.toISOString());
-    const isMoveOut = !isRetired && reason !== ACCOUNT_DELETED;
+    const isMoveOut = !isVacated && reason !== ACCOUNT_DELETED;
     if (!isMoveOut && !hasPassed(to)) return [];
     const endDay = toLocalDay(updatedAt, timeZone);
     const stay = { ...residency, to: !isMoveOut || (to && to < endDay) ? to : endDay };

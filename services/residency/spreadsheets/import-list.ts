@@ -125,14 +125,11 @@ async function loadPackedBuilding(
     buildingId,
     status: JOINED_STATUS_FILTER,
   });
-  const units = await loadAll<UnitDoc>(UNITS);
   return {
     buildingId,
     timeZone,
-    units: await packList(units),
-    former: await packList(
-      await loadFormerPeople(tx, { building, units, accounts }, tx.now),
-    ),
+    units: await packList(await loadAll<UnitDoc>(UNITS)),
+    former: await packList(await loadFormerPeople(tx, { building, accounts }, tx.now)),
     people: await packList(await loadAll<ContactDoc>(CONTACTS)),
     joined: await packList(
       joinedResidencies.map((residency) => ({

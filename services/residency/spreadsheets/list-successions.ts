@@ -1,5 +1,5 @@
 /**
- * Compares each row of an import with the people who were in its unit before. An old row must not bring back somebody
+ * Compares each row of an import with the people who were in its unit before. A stale row must not bring back somebody
  * who has left, and a successor must not get the previous person's e-mail address or phone number.
  */
 

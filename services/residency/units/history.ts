@@ -3,16 +3,12 @@
  * calculates the fees from this history.
  */
 import {
-  type Change,
   createHistory,
   getLatestValue,
   type History,
   withChange,
 } from "#shared/value-history";
 import type { UnitDoc, UnitUseChange } from "../model.ts";
-
-const toRetirementChanges = (at: Date | null | undefined): Change<boolean>[] =>
-  at ? [{ at: at.toISOString(), from: null, value: false }] : [];
 
 /**
  * Returns the history of when the unit was in use: its first day, its retirements and its returns to use.
@@ -22,21 +18,23 @@ export function buildUseHistory(
   unit: UnitDoc,
   buildingRetiredAt?: Date | null,
 ): History<boolean> {
-  const { createdAt, firstDay = null, firstDaySetAt, useChanges, retiredAt } = unit;
+  const { createdAt, firstDay = null, firstDaySetAt, useChanges = [] } = unit;
   const at = ((firstDay && firstDaySetAt) || createdAt).toISOString();
   return {
     first: false,
     changes: [
       { at, from: firstDay, value: true },
-      ...(useChanges ?? toRetirementChanges(retiredAt)),
-      ...toRetirementChanges(buildingRetiredAt),
+      ...useChanges,
+      ...(buildingRetiredAt
+        ? [{ at: buildingRetiredAt.toISOString(), from: null, value: false }]
+        : []),
     ],
   };
 }
 
 /** Returns the unit's current retirement, even if it is planned for a later day. Returns undefined if there is none. */
 export function findRetirement(unit: UnitDoc): UnitUseChange | undefined {
-  const lastChange = buildUseHistory(unit).changes.at(-1);
+  const lastChange = unit.useChanges?.at(-1);
   return lastChange?.value ? undefined : lastChange;
 }
 
@@ -47,7 +45,7 @@ export function undoRetirement(unit: UnitDoc, now: Date): UnitDoc {
   const undoneEntry = { at: retirement.at, undoneAt: now.toISOString() };
   return {
     ...unit,
-    useChanges: buildUseHistory(unit).changes.slice(1, -1),
+    useChanges: unit.useChanges?.slice(0, -1) ?? [],
     undoneRemovals: [...(unit.undoneRemovals ?? []), undoneEntry],
   };
 }
@@ -64,22 +62,15 @@ export const appendUseChange = (
   now: Date,
 ): Pick<UnitDoc, "useChanges"> => ({
   useChanges: [
-    ...buildUseHistory(unit).changes.slice(1),
+    ...(unit.useChanges ?? []),
     { at: now.toISOString(), from: from ?? null, value: isInUse },
   ],
 });
 
-/**
- * Returns the history of the unit's share. A history that doesn't end in the current share is ignored, because an
- * earlier release has then stored the share without updating the history.
- */
 export const getShareHistory = ({
   share,
   shareHistory,
-}: UnitDoc): History<number | null> =>
-  shareHistory && getLatestValue(shareHistory) === share
-    ? shareHistory
-    : createHistory(share);
+}: UnitDoc): History<number | null> => shareHistory ?? createHistory(share);
 
 /**
  * Returns the fields to update for a new share, or an empty object if the share and its history would not change.

@@ -1,9 +1,9 @@
 /** Tests who loses access when a building is retired, and what its managers can still read and finish. */
 import { expect, it } from "@jest/globals";
 import { buildOfferLines } from "#harness/market";
-import { scheduleRetiredBuildings } from "#shared/directory/retired-buildings";
-import { managers } from "../../../services/iam/roles/managers.ts";
+import { scheduleRetiredBuildings } from "../../../services/iam/migrations/retired-buildings.ts";
 import { setUpMarketplace } from "../../support/fixtures/marketplace.ts";
+import { migrate } from "../../support/fixtures/migrate.ts";
 import { newStaff } from "../../support/fixtures/product.ts";
 
 const {
@@ -151,7 +151,7 @@ it("treats a building that an earlier release has retired in the same way", asyn
     .db(`${world.env.DB_PREFIX}_residency`)
     .collection("buildings")
     .updateOne({ _id: id }, { $set: { retiredAt: new Date() } });
-  await scheduleRetiredBuildings(till.broker.backbone, "iam", managers);
+  await migrate(till.broker.backbone, "iam", scheduleRetiredBuildings);
   await rest.settled();
   expect([await listRoles(eve), await works()]).toEqual([[], false]);
   expect(await listRoles(own)).toEqual([{ role: "manager", buildingId: id }]);

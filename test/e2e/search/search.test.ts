@@ -295,6 +295,7 @@ describe("search", () => {
     const { live } = await readIndex(db);
     // The index is made to look as an earlier release left it.
     await indexes(db).updateMany({}, { $unset: { rules: 1 } });
+    await db.collection("migrations").deleteMany({});
     await documentCollection(db, live).updateMany({}, { $pull: { words: "wifi" } });
     expect(await titles(home.manager, "q=wifi")).toEqual([]);
     await broker.destroyService("search");

@@ -2,9 +2,8 @@
 import { expect, it } from "@jest/globals";
 import { DAY_MS, later } from "#backbone/basics";
 import { PNG } from "#harness/product";
-import { scheduleRetiredBuildings } from "#shared/directory/retired-buildings";
 import { scheduleRecordingCheck } from "../../../services/tickets/migrations/recordings.ts";
-import { counters } from "../../../services/tickets/repository.ts";
+import { scheduleRetiredBuildings } from "../../../services/tickets/migrations/retired-buildings.ts";
 import { migrate } from "../../support/fixtures/migrate.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { openHouse } from "../../support/ticket-histories/house.ts";
@@ -285,7 +284,7 @@ it("a retired building's tickets leave the start page and the desk until it is r
 
   // An earlier release has retired the building, and has not told the tickets service.
   await stored.collection("retiredBuildings").deleteMany({});
-  await scheduleRetiredBuildings(backbone, "tickets", counters);
+  await migrate(backbone, "tickets", scheduleRetiredBuildings);
   await expectAtWork(false);
 
   await house.takeNotices();

@@ -15,7 +15,10 @@ import {
   documentCleaning,
   photoCleaning,
 } from "../../../services/marketplace/migrations/clean-files.ts";
-import { eraseProviderTexts } from "../../../services/marketplace/migrations/erase-provider-texts.ts";
+import {
+  eraseProviderTexts,
+  markProviderReasons,
+} from "../../../services/marketplace/migrations/erase-provider-texts.ts";
 import { noteDecidedDisputes } from "../../../services/marketplace/migrations/note-decided-disputes.ts";
 import { listings } from "../../../services/marketplace/repository.ts";
 import { newActor, newResident, newUser } from "../../support/services/actors.ts";
@@ -267,6 +270,20 @@ it("a deleted provider's job keeps a reason that somebody else has given", async
     "I am away.",
     null,
   ]);
+  const unknownAuthor = {
+    ...job,
+    _id: newId(),
+    quoteId: newId(),
+    providerUserId: newId(),
+  };
+  await jobs.insertOne(unknownAuthor);
+  await markProviderReasons(market.db);
+  await market.deliver("user.deleted", {
+    userId: unknownAuthor.providerUserId,
+    version: 2,
+  });
+  expect(await readReason(unknownAuthor)).toBeNull();
+  expect(await jobs.findOne({ _id: id })).toMatchObject({ isProviderReason: false });
 });
 
 it.each([

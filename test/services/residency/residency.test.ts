@@ -10,8 +10,10 @@ import { documents } from "../../../services/residency/documents/store.ts";
 import { documentCleaning } from "../../../services/residency/migrations/clean-files.ts";
 import { reextractOutdatedTexts } from "../../../services/residency/migrations/paragraphs.ts";
 import { eraseDeletedSellers } from "../../../services/residency/migrations/predecessor-details.ts";
+import { completeUnitHistories } from "../../../services/residency/migrations/retirements.ts";
 import { ensureVerifiedAt } from "../../../services/residency/migrations/verified-at.ts";
 import schema from "../../../services/residency/residency.service.ts";
+import { migrate } from "../../support/fixtures/migrate.ts";
 import { newActor, newUser } from "../../support/services/actors.ts";
 import { setUpService } from "../../support/services/service.ts";
 import { cleanStoredFiles, makeDirty } from "../../support/services/stored-files.ts";
@@ -244,7 +246,7 @@ it("extracts a document's text again, only once, if it was stored as lines inste
   );
   const before = await documents(residency.db).find({ kind: upload.kind }).toArray();
   for (let starts = 0; starts < 2; starts++) {
-    await reextractOutdatedTexts(residency.broker.backbone);
+    await migrate(residency.broker.backbone, "residency", reextractOutdatedTexts);
     await residency.clock.advance(1_000);
   }
   for (const { _id, version, updatedAt } of before) {
@@ -324,5 +326,31 @@ describe("household search", () => {
   ])("the query %j finds the flats %j", async (q, flats) => {
     const { items } = await asAdmin("residency.findHouseholds", { q });
     expect(items.map(({ unitName }) => unitName)).toEqual(flats);
+  });
+});
+
+it("the upgrade records a retirement without a history, and drops only a history that misses the unit's share", async () => {
+  const units = residency.db.collection("units");
+  const ids: string[] = [];
+  for (const name of ["Kept history", "Stale history"]) {
+    const { id } = await asAdmin("residency.createUnit", {
+      id: buildingId,
+      name,
+      share: 10,
+    });
+    await asAdmin("residency.updateUnit", { id, share: 20 });
+    ids.push(id);
+  }
+  const retiredAt = residency.clock();
+  await units.updateOne({ _id: ids[1] }, { $set: { share: 30, retiredAt } });
+  for (let runs = 0; runs < 2; runs++) await completeUnitHistories(residency.db);
+  const [kept, stale] = await Promise.all(ids.map((_id) => units.findOne({ _id })));
+  expect([kept.shareHistory.first, kept.useChanges]).toEqual([10, undefined]);
+  expect([stale.shareHistory, stale.useChanges]).toEqual([
+    undefined,
+    [{ at: retiredAt.toISOString(), from: null, value: false }],
+  ]);
+  expect(await asAdmin("residency.restoreUnit", { id: ids[1] })).toMatchObject({
+    retiredAt: null,
   });
 });

@@ -61,7 +61,7 @@ export async function setUpBilling(options: ServiceOptions = {}) {
       "marketplace.listPaymentUses": listAsBought,
       "iam.hasRole": { allowed: false },
       "residency.addressOf": ELM,
-      "residency.buildingIds": { ids: [] },
+      "residency.buildingIds": { ids: [], retiredIds: [] },
       "residency.occupancy": ({ buildingId }) =>
         houses.get(buildingId) ?? { units: [], people: [] },
       "residency.everResident": ({ userIds }) => ({
