@@ -6,6 +6,7 @@ import { api, download, type ResponseBody } from "../api/api.ts";
 import { formatDay } from "../language/format.ts";
 import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
+import type { Answers } from "../tables/import-report.ts";
 import { FileErrors } from "../tables/notes.tsx";
 import { TableImport } from "../tables/table-import.tsx";
 import { ActionButton } from "../ui/button.tsx";
@@ -72,15 +73,8 @@ const listPersonQuestions = (questions: readonly Question[]): Question[] =>
 
 function Questions({ questions }: { questions: Question[] }): VNode {
   const replaced = questions.filter(({ code }) => code === "PERSON_REPLACED");
-  // A node of release 1.9.0 only warns about an omitted owner, and takes no answer.
-  const omitted = questions.filter(
-    ({ code, values }) => code === "OWNER_OMITTED" && !values?.personId,
-  );
   return (
     <>
-      {omitted[0] && (
-        <FileErrors errors={omitted} columns={columns} intro={importing.ownerOmitted} />
-      )}
       {replaced[0] && (
         <>
           <FileErrors errors={replaced} columns={columns} intro={importing.replaced} />
@@ -108,9 +102,33 @@ const readAnswers = (values?: FormValues): string | undefined =>
     .map((personId) => values.text(`answer/${personId}`))
     .join() || undefined;
 
-const listAdded = (people: NonNullable<ImportResult["addedPeople"]>): string =>
-  people.map(({ name, unitName }) => `${name} (${unitName})`).join(", ") +
-  (people.length < TABLE_LIMITS.maxTold ? "" : " …");
+function renderFlatQuestion(
+  { warnings = [] }: ImportResult,
+  onAnswer: (answers: Answers) => void,
+): VNode | false {
+  const rows = warnings.filter(({ code }) => code === "UNIT_MAY_EXIST");
+  return (
+    rows.length > 0 && (
+      <FileErrors errors={rows} columns={columns} intro={importing.mayExist}>
+        <div class="d-flex flex-wrap gap-2 mt-3">
+          {[false, true].map((isSameUnit) => (
+            <button
+              key={isSameUnit}
+              type="button"
+              class="btn btn-secondary"
+              onClick={() => onAnswer({ isSameUnit })}
+            >
+              {isSameUnit ? importing.sameFlats : importing.newFlats}
+            </button>
+          ))}
+        </div>
+      </FileErrors>
+    )
+  );
+}
+
+const listAdded = (names: string[] = []): string | undefined =>
+  names.join(", ") + (names.length < TABLE_LIMITS.maxTold ? "" : " …") || undefined;
 
 export default function Import(): VNode {
   const { route, query } = useLocation();
@@ -155,16 +173,31 @@ export default function Import(): VNode {
         help={importing.help}
         submit={importing.submit}
         canSkip
+        renderQuestion={renderFlatQuestion}
         renderFields={({ warnings = [] }) => <Questions questions={warnings} />}
         explain={{ IMPORT_UNCLEAR: importing.unclear }}
         onDone={onImported}
       >
-        {({ units, people, residenciesChanged, shareFactor, areas, addedPeople }) => (
+        {({
+          units,
+          people,
+          residenciesChanged,
+          shareFactor,
+          areas,
+          addedUnits,
+          addedPeople,
+        }) => (
           <FactList
             facts={[
               [t.flats, importing.counts(units)],
+              [importing.addedFlats, listAdded(addedUnits)],
               [t.people, importing.counts(people)],
-              [importing.added, addedPeople?.[0] && listAdded(addedPeople)],
+              [
+                importing.added,
+                listAdded(
+                  addedPeople?.map(({ name, unitName }) => `${name} (${unitName})`),
+                ),
+              ],
               [importing.areas, areas || undefined],
               [importing.residencies, residenciesChanged || undefined],
               [

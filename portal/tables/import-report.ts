@@ -32,6 +32,7 @@ export interface Answers {
   decimalMark?: "comma" | "point";
   dateOrder?: "dmy" | "mdy";
   shareFactor?: number;
+  isSameUnit?: boolean;
   debtWord?: string | undefined;
   creditWord?: string | undefined;
 }

@@ -1,5 +1,5 @@
 /** Lists the errors in an imported file, and the parts of the file that the import skips. */
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import type { ColumnNames, Finding, ImportReport } from "./import-report.ts";
 import { translateReason } from "./reasons.ts";
 import { t } from "./words.ts";
@@ -46,6 +46,7 @@ export const FileErrors = (props: {
   errors: NonNullable<ImportReport["rejected"]>;
   columns: ColumnNames;
   intro?: string;
+  children?: ComponentChildren;
 }): VNode => (
   <div class="alert alert-warning" role="alert" tabIndex={-1} data-outcome>
     <p class="mb-2">{props.intro ?? t.faults}</p>
@@ -60,6 +61,7 @@ export const FileErrors = (props: {
         />
       ))}
     </ul>
+    {props.children}
   </div>
 );
 

@@ -42,6 +42,8 @@ interface Props<R extends ImportReport> {
   /** A value that `request` depends on. When it changes, the dry run is repeated. */
   dependsOn?: string;
   explain?: Explanations;
+  /** Renders a question on which the preview depends, or returns false. Its answer repeats the dry run. */
+  renderQuestion?: (preview: R, onAnswer: (answers: Answers) => void) => VNode | false;
   /** Renders additional form fields above the import button. */
   renderFields?: (preview: R) => ComponentChildren;
   onDone: (result: R) => void;
@@ -119,6 +121,11 @@ export function TableImport<R extends ImportReport>(props: Props<R>): VNode {
   const report: ImportReport = dryRun?.preview ?? toImportReport(dryRun?.error);
   const errors = report.rejected ?? [];
   const signQuestions = listSignQuestions(report);
+  const answer = (newAnswers: Answers): void =>
+    setParams(
+      dryRun && { file: dryRun.file, answers: { ...dryRun.answers, ...newAnswers } },
+    );
+  const question = dryRun?.preview && props.renderQuestion?.(dryRun.preview, answer);
   const isExplained = Object(dryRun?.error).code in (explain ?? {});
   return (
     <div ref={container}>
@@ -144,14 +151,10 @@ export function TableImport<R extends ImportReport>(props: Props<R>): VNode {
               key={warning.values?.column}
               warning={warning}
               report={report}
-              onAnswer={(newAnswers) =>
-                setParams({
-                  file: dryRun.file,
-                  answers: { ...dryRun.answers, ...newAnswers },
-                })
-              }
+              onAnswer={answer}
             />
           ))}
+          {question}
           {errors.length > 0 && !isExplained ? (
             <FileErrors errors={errors} columns={columns} />
           ) : (
@@ -183,23 +186,29 @@ export function TableImport<R extends ImportReport>(props: Props<R>): VNode {
         </div>
       )}
       {isBusy && <Loading />}
-      {dryRun?.preview && !isBusy && !isEdited && signQuestions.length === 0 && (
-        <Card title={t.preview({ file: dryRun.file.name })}>
-          <div role="status" class="mb-3" tabIndex={-1} data-outcome>
-            {props.children(dryRun.preview)}
-          </div>
-          {(errors.length === 0 || props.canSkip) && (
-            <Form
-              submit={props.submit}
-              explain={explain}
-              onSubmit={(values) => commit(dryRun, values)}
-            >
-              {props.renderFields?.(dryRun.preview)}
-              {errors.length > 0 && <CheckField name="partial" label={t.skip} required />}
-            </Form>
-          )}
-        </Card>
-      )}
+      {dryRun?.preview &&
+        !isBusy &&
+        !isEdited &&
+        !question &&
+        signQuestions.length === 0 && (
+          <Card title={t.preview({ file: dryRun.file.name })}>
+            <div role="status" class="mb-3" tabIndex={-1} data-outcome>
+              {props.children(dryRun.preview)}
+            </div>
+            {(errors.length === 0 || props.canSkip) && (
+              <Form
+                submit={props.submit}
+                explain={explain}
+                onSubmit={(values) => commit(dryRun, values)}
+              >
+                {props.renderFields?.(dryRun.preview)}
+                {errors.length > 0 && (
+                  <CheckField name="partial" label={t.skip} required />
+                )}
+              </Form>
+            )}
+          </Card>
+        )}
     </div>
   );
 }

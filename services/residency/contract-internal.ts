@@ -10,6 +10,7 @@ import { RelationSchema, ResidencySchema } from "./schemas.ts";
 const UnitHistorySchema = Type.Object({
   id: Id,
   name: Type.String(),
+  staircase: Type.Optional(Type.String()),
   share: nullable(Type.Integer()),
   shares: Type.Optional(historySchema(nullable(Type.Integer()))),
   inUse: Type.Optional(historySchema(Type.Boolean())),
@@ -230,7 +231,7 @@ export const internalActions = {
     params: {},
     result: Type.Object({
       ids: Type.Array(Id),
-      retiredIds: Type.Optional(Type.Array(Id)),
+      retiredIds: Type.Array(Id),
     }),
   }),
   isRetired: action({

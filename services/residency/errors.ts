@@ -160,7 +160,7 @@ export const SaleConfirmedError = conflict(
 /** An import can't tell what some rows mean. The argument has the first of its questions. */
 export const ImportUnclearError = invalid(
   "IMPORT_UNCLEAR",
-  "The list has changes that may be sales, so nothing was imported. Answer each question in `errors`.",
+  "The list has changes that are unclear, such as possible sales, so nothing was imported. Answer each question in `errors`.",
   (questions: FieldError[]) => ({ errors: questions }),
 );
 export const ContactEmptyError = invalid(

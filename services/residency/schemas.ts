@@ -234,6 +234,7 @@ export const ContactRowSchema = Type.Object(
   {
     email: Type.String({ maxLength: 254 }),
     unit: Type.String({ maxLength: 120 }),
+    staircase: Type.Optional(Staircase),
     name: optionalText(200),
     phone: optionalText(40),
     relation: optionalText(40),

@@ -41,7 +41,6 @@ import {
   PersonName,
   RelationSchema,
   Share,
-  Staircase,
   stayParams,
 } from "../schemas.ts";
 
@@ -99,7 +98,6 @@ const HouseRowSchema = Type.Object(
         description: "The unit's area in square metres.",
       }),
     ),
-    staircase: Type.Optional(Staircase),
   },
   closed,
 );
@@ -118,6 +116,12 @@ const importOptions = {
   ),
   ...tableOptions,
   isSamePerson,
+  isSameUnit: Type.Optional(
+    Type.Boolean({
+      description:
+        "The answer to `UNIT_MAY_EXIST`. Send true if those rows are about the stored units, and false if they are about new units in another staircase.",
+    }),
+  ),
   answers: Type.Optional(
     patterned(
       `^(${UUID}:(sold|joint|bought|left|new)(,|$))+$`,
@@ -158,6 +162,11 @@ const importResult = {
   shareFactor: Type.Integer({
     description: "The factor by which the shares were multiplied.",
   }),
+  addedUnits: Type.Optional(
+    Type.Array(Type.String(), {
+      description: "The names of the first 100 units that the import adds.",
+    }),
+  ),
   addedPeople: Type.Optional(
     Type.Array(Type.Object({ unitName: Type.String(), name: Type.String() }), {
       description: "The first 100 people whom the import adds.",

@@ -33,6 +33,7 @@ export interface ImportInput extends TableOptions {
   shareFactor?: number;
   validFrom?: string;
   isSamePerson?: boolean;
+  isSameUnit?: boolean;
   answers?: string;
 }
 
@@ -63,6 +64,7 @@ export interface ImportPlan {
   told: {
     rejected: FieldError[];
     warnings?: FieldError[];
+    addedUnits: string[];
     addedPeople: ListPlan["addedPeople"];
     sellers?: ListPlan["sellers"];
     leftOut: LeftOut[];
@@ -114,6 +116,7 @@ export async function planImport(
       newId,
       validFrom: list.validFrom,
       isSamePerson: list.isSamePerson,
+      isSameUnit: list.isSameUnit,
       answers: new Map(
         list.answers?.split(",").map((pair) => pair.split(":") as [string, string]),
       ),
@@ -143,6 +146,7 @@ export async function planImport(
       ...(plan.questions.length > 0 && {
         warnings: plan.questions.slice(0, TABLE_LIMITS.maxTold),
       }),
+      addedUnits: plan.units.added.slice(0, TABLE_LIMITS.maxTold).map(({ name }) => name),
       addedPeople: plan.addedPeople.slice(0, TABLE_LIMITS.maxTold),
       ...(plan.sellers.length > 0 && { sellers: plan.sellers }),
       leftOut: leftOut.slice(0, TABLE_LIMITS.maxTold),

@@ -10,7 +10,7 @@ import { nameKey } from "#shared/text/name-key";
 
 interface Line {
   line: number;
-  values: { unit?: string };
+  values: { unit?: string; staircase?: string };
   faults?: { unit?: Finding };
 }
 
@@ -63,7 +63,7 @@ function findSubheadings<L extends Line>(lines: readonly L[]): Set<L> {
 
 /**
  * Returns the lines without the subheadings, and adds each subheading to `skippedItems`. A unit name that appears under
- * two subheadings gets an error, because the two units would otherwise be merged.
+ * two subheadings gets an error unless the staircases differ, because the two units would otherwise be merged.
  */
 export function removeSubheadings<L extends Line>(
   lines: readonly L[],
@@ -83,7 +83,7 @@ export function removeSubheadings<L extends Line>(
       return [];
     }
     if (subheadings.size === 0 || line.values.unit === undefined) return line;
-    const key = nameKey(line.values.unit);
+    const key = nameKey(`${line.values.staircase ?? ""}/${line.values.unit}`);
     if (!sectionByUnit.has(key)) sectionByUnit.set(key, section);
     if (sectionByUnit.get(key) === section) return line;
     const { unit: _, ...values } = line.values;

@@ -8,6 +8,7 @@ import type { Columns } from "#shared/tables/columns";
 import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
 import { type Row, readTable } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
+import { STAIRCASE_COLUMN, UNIT_COLUMN } from "#shared/tables/unit-matcher";
 import { nameKey } from "#shared/text/name-key";
 import { removeFooter } from "./list-footer.ts";
 import { type Column, type ImportRow, readRelation } from "./list-rows.ts";
@@ -45,14 +46,7 @@ const combineHeadings = (headings: string, roles: string): string =>
     .join();
 
 const IMPORT_COLUMNS = {
-  unit: {
-    type: "text",
-    headings: "flat, apartment, Wohnung, Einheit, квартира",
-    fallbackHeadings: `unit name, unit no, unit number, flat no, flat number, apartment no, apartment number, apt,
-      apt no, WE, WE-Nr, Whg, Whg-Nr, Wohnung Nr, Wohnungsnr, Wohnungsnummer, Wohneinheit, Einheit Nr, Mieteinheit,
-      Top, кв, № кв, № квартири, номер квартири, приміщення`,
-    firstDuplicateOf: "name",
-  },
+  unit: { ...UNIT_COLUMN, firstDuplicateOf: "name" },
   floor: {
     type: "floor",
     headings: "Etage, Stockwerk, поверх",
@@ -76,12 +70,7 @@ const IMPORT_COLUMNS = {
       !/^\d/.test(text) || OTHER_MEASURE_PATTERN.test(`${heading} ${text}`),
     dispensable: true,
   },
-  staircase: {
-    type: "text",
-    headings: "stairwell, entrance, Treppenhaus, Aufgang, Stiege, під'їзд",
-    fallbackHeadings: "stair, Eingang, Hauseingang, Treppe, секція",
-    dispensable: true,
-  },
+  staircase: STAIRCASE_COLUMN,
   name: {
     type: "text",
     headings: "person, Bewohner, ім'я, мешканець",

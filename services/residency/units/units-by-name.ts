@@ -1,16 +1,13 @@
 /** An in-memory index that finds a building's units by name, whatever case and spacing people use. */
 
-import { normalizeLine } from "#backbone/basics";
 import { createFinding, explainRemovedUnit, type Finding } from "#shared/tables/findings";
+import { toNumberKey } from "#shared/tables/unit-matcher";
 import { unitKey } from "#shared/text/name-key";
 import type { UnitDoc } from "../model.ts";
 import { findLastDay } from "./days.ts";
 
-const toNumberKey = (key: string): string =>
-  key.replace(/^0+(?=\d)/, "").replace(/^(\d+)[.,]0+$/, "$1");
-
 export class UnitsByName {
-  readonly #byKey = new Map<string, UnitDoc[]>();
+  readonly #byKey = new Map<string, UnitDoc>();
   /**
    * The units, keyed by their name without leading zeros and without a trailing `.0`. Spreadsheet programs alter
    * numeric names in this way, such as `007` to `7`.
@@ -25,11 +22,8 @@ export class UnitsByName {
 
   add(unit: UnitDoc): void {
     const key = unitKey(unit.name);
-    for (const [map, mapKey] of [
-      [this.#byKey, key] as const,
-      [this.#byNumberKey, toNumberKey(key)] as const,
-    ])
-      map.set(mapKey, [...(map.get(mapKey) ?? []), unit]);
+    this.#byKey.set(key, unit);
+    this.#byNumberKey.getOrInsert(toNumberKey(key), []).push(unit);
   }
 
   /**
@@ -40,26 +34,9 @@ export class UnitsByName {
     return !this.#byNumberKey.has(toNumberKey(unitKey(name)));
   }
 
-  /**
-   * Returns the unit with this name, or an error if there is none or several. Units from earlier releases may have the
-   * same normalised name, and the exact spelling then decides.
-   */
   find(name: string): UnitDoc | Finding {
     const key = unitKey(name);
-    const sameKeyUnits = this.#byKey.get(key) ?? [];
-    const normalizedName = normalizeLine(name);
-    const exactMatches =
-      sameKeyUnits.length > 1
-        ? sameKeyUnits.filter((unit) => unit.name === normalizedName)
-        : [];
-    const [unit, secondMatch] = exactMatches.length === 1 ? exactMatches : sameKeyUnits;
-    if (!unit) return this.#explainUnknown(key);
-    return secondMatch
-      ? createFinding(
-          "UNIT_AMBIGUOUS",
-          "is the name of several units in this building; rename one",
-        )
-      : unit;
+    return this.#byKey.get(key) ?? this.#explainUnknown(key);
   }
 
   /**

@@ -13,7 +13,7 @@ import {
   getSlashDateOrder,
 } from "./conventions.ts";
 import { detectDateOrder, readDate } from "./dates.ts";
-import { createFinding, type Finding } from "./findings.ts";
+import { CELL_IS_DATE, createFinding, type Finding } from "./findings.ts";
 import { readFloor } from "./floors.ts";
 import type { Cell } from "./grid.ts";
 import {
@@ -254,10 +254,7 @@ export function createCellReader<T extends keyof CellValues>(
       };
     if (cell.day && type !== "date")
       return {
-        fault: createFinding(
-          "CELL_IS_DATE",
-          "was turned into a date by the spreadsheet program; format it as text and type it again",
-        ),
+        fault: CELL_IS_DATE,
       };
     return read(cell);
   };

@@ -19,6 +19,11 @@ export const createFinding = (
   values?: Finding["values"],
 ): Finding => ({ code, message, ...(values && { values }) });
 
+export const CELL_IS_DATE = createFinding(
+  "CELL_IS_DATE",
+  "was turned into a date by the spreadsheet program; format it as text and type it again",
+);
+
 export const toLeftOut = (
   path: string,
   { message, ...codeAndValues }: Finding,

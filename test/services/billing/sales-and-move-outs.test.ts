@@ -1,8 +1,9 @@
 /** Tests that a sale or a move-out ends a person's fees and access, and that no import undoes it. */
 import { describe, expect, it } from "@jest/globals";
 import { confirmFirstDays } from "../../../services/residency/migrations/first-days.ts";
+import { markVacatedResidencies } from "../../../services/residency/migrations/retirements.ts";
 import { endOfDay } from "../../../services/residency/residencies/stay.ts";
-import { newUser } from "../../support/services/actors.ts";
+import { newActor, newUser } from "../../support/services/actors.ts";
 import { setUpBillingWithResidency } from "../../support/services/fee-houses.ts";
 
 const { billing, residency, records, openHouse, join } =
@@ -362,13 +363,43 @@ describe("importing the same file again", () => {
       const { affected } = await records("previewBuildingRetirement", { id });
       await records("retireBuilding", { id, affected });
       await records("restoreBuilding", { id });
-      if (release !== "this release")
+      if (release !== "this release") {
         await residency.db
           .collection("residencies")
           .updateMany({ buildingId: id }, { $unset: { isVacated: "" } });
+        await markVacatedResidencies(residency.db);
+      }
       expect(await send([TOM])).toMatchObject({ leftOut: [], people: { added: 1 } });
     },
   );
+});
+
+it("billing charges the units that a list has named after their staircases", async () => {
+  const { id } = await openHouse();
+  const rows = ["1", "2"].map((staircase) => ({
+    unit: "7",
+    staircase,
+    relation: "owner",
+  }));
+  const first = rows.slice(0, 1).map((row) => ({ ...row, name: "Ann" }));
+  const second = rows.slice(1).map((row) => ({ ...row, name: "Bob" }));
+  await records("importHouse", { id, rows: first });
+  await expect(records("importHouse", { id, rows: second })).rejects.toMatchObject({
+    code: "IMPORT_UNCLEAR",
+  });
+  expect(
+    await records("importHouse", { id, rows: second, isSameUnit: false }),
+  ).toMatchObject({ addedUnits: ["2/7"] });
+  const charge = { unit: "7", text: "Key", amount: 500, due: billing.day() };
+  const { charges } = await billing.as(newActor("manager", id))("billing.importCharges", {
+    id,
+    dryRun: true,
+    rows: rows.map(({ staircase }) => ({ ...charge, staircase })),
+  });
+  expect(charges).toMatchObject([
+    { unitName: "7", name: "Ann" },
+    { unitName: "2/7", name: "Bob" },
+  ]);
 });
 
 describe("the time since which a resident reads their flat's posts", () => {

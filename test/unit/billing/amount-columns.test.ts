@@ -204,3 +204,36 @@ it.each(["-€(30.00)", "€(30.00", "30 (2)", "$(30.00)"])(
     expect(await read("balances", `unit;amount|1;${amount}`)).toBe("AMOUNT_INVALID");
   },
 );
+
+it.each([
+  ["Stiege;Top;Betrag|1;1;5|2;1;6|2;2;7", ["1", "2/1", "2/2"]],
+  ["Stiege;Top;Betrag|2;1;6", ["2/1"]],
+  ["Top;Betrag|1/1;5|2/1;6|Shop;7", ["1", "2/1", "Shop"]],
+  ["Top;Eingang;Betrag|2/1;01.03.2026;6", ["2/1"]],
+  ["Top;Betrag|1;5", ["STAIRCASE_MISSING"]],
+  ["Stiege;Top;Betrag|3;1;5", ["UNIT_UNKNOWN"]],
+  ["Stiege;Top;Betrag|A;7;5", ["STAIRCASE_UNCLEAR"]],
+])(
+  "every import finds the units of %s by staircase and number",
+  async (table, expected) => {
+    const units = [["1", "1"], ["2/1", "2"], ["2/2", "2"], ["Shop"], ["A7"]].map(
+      ([name, staircase]) => ({ unitId: name, name, staircase, holders: [] }),
+    );
+    const building = { ...house, units };
+    const [head, ...lines] = table.split("|");
+    const csv = [head, ...lines].join("\n");
+    const charges = [
+      `${head};text;due`,
+      ...lines.map((line) => `${line};Key;2026-03-31`),
+    ];
+    for (const { rows, faults } of [
+      await readBalances({ csv, dryRun: true }, building, "debt"),
+      await readAmounts({ csv }, building),
+      await readCharges({ csv: charges.join("\n"), dryRun: true }, building),
+    ])
+      expect([
+        ...rows.map((row) => row.unitName ?? row.unit.name),
+        ...faults.map(({ code }) => code),
+      ]).toEqual(expected);
+  },
+);

@@ -484,3 +484,71 @@ describe("sale of a unit in an imported list", () => {
     ).toMatchObject([{ ...sam, name: "Bea" }]);
   });
 });
+
+describe("units whose numbers begin again in each staircase", () => {
+  /** Reads `2:1` as the unit 1 in the staircase 2. */
+  const parse = (list: string) =>
+    (list ? list.split(", ") : []).map((text) => {
+      const [name = "", staircase] = text.split(":").toReversed();
+      return { name, staircase };
+    });
+  /** Returns for each row the stored unit's name, the new unit's name after a plus, or the code of its error. */
+  function match(stored: string, file: string, options = {}, addsUnits = true) {
+    const units = parse(stored).map(({ name, ...more }) => unit(name, name, more));
+    const rows = parse(file).map(({ name, staircase }, index) => ({
+      unit: name,
+      staircase,
+      name: `Person ${index}`,
+    }));
+    const result = plan(rows, house(units), addsUnits, options);
+    const names = new Map(result.units.added.map(({ _id, name }) => [_id, `+${name}`]));
+    expect(result.units.changed.filter(({ _id, name }) => _id !== name)).toEqual([]);
+    return [
+      ...result.people.added.map(({ unitId }) => names.get(unitId) ?? unitId),
+      ...[...result.faults, ...result.questions].map(({ code }) => code),
+    ].join(", ");
+  }
+
+  it.each([
+    ["", "1:1, 1:2, 2:1, 2:1, Garage", "+1/1, +1/2, +2/1, +2/1, +Garage"],
+    ["", "1:1, 1:2, 2:3", "+1, +2, +3"],
+    ["", "A:1, 1", "+1, +1"],
+    ["", "1:1/1, 2:2/1, 2:1", "+1/1, +2/1, +2/1"],
+    ["", "A:A1, A:Loft, B:Loft", "+A1, +A/Loft, +B/Loft"],
+    ["", "1:1-2, 2:1-2", "+1/1-2, +2/1-2"],
+    ["", "1:1, 2, 2:1", "+1/1, +2/1, STAIRCASE_MISSING"],
+    ["1:1/1, 2:2/1", "2:1, 2:2", "2/1, +2/2"],
+    ["1:1/1, 2:2/1", "3:1", "+3/1"],
+    ["1:1/1, 2:2/1", "1:1/1, 2/1", "1/1, 2/1"],
+    ["1:1/1, 2:2/1", "Stiege 2:Top 1, 01:1", "2/1, 1/1"],
+    ["1:1/1, 2:2/1", "Garden:2/1", "2/1"],
+    ["1:1/1, 2:2/1", "1", "STAIRCASE_MISSING"],
+    ["1:1/1, 2:2/1", "1:01. Jan, 2:1-Feb", "CELL_IS_DATE, CELL_IS_DATE"],
+    ["1/1, 2/1", "1:1, 2:1", "1/1, 2/1"],
+    ["1:1, 1:2", "1:1, 2:1, 2:2", "1, +2/1, +2/2"],
+    ["1:1, 2:2/1", "1/1, 2:1", "1, 2/1"],
+    ["1:1, 2:2/1", "1", "STAIRCASE_MISSING"],
+    ["1, 2/1", "1:1, 2:1", "1, 2/1"],
+    ["1, 2/1", "2:1, 2:2/1", "1, 2/1"],
+    ["1, 2", "A:1, B:2", "1, 2"],
+    ["A:1, B:2", "1, 2", "1, 2"],
+    ["1", "1:1, 2:1", "STAIRCASE_UNCLEAR, STAIRCASE_UNCLEAR"],
+    ["1:1", "2:1, 2:1, 2:2", "+2/1, +2/1, +2/2, UNIT_MAY_EXIST"],
+    ["A1, B1", "B:1", "+B/1, UNIT_MAY_EXIST"],
+    ["1:1-2", "1:1-2, 1:2", "1-2, +2"],
+  ])("with the units [%s], the rows [%s] are about [%s]", (stored, file, expected) => {
+    expect(match(stored, file)).toBe(expected);
+  });
+
+  it("adds a unit or corrects the stored unit's staircase, as the manager answers", () => {
+    expect(match("1:1", "2:1, 2:2", { isSameUnit: false })).toBe("+2/1, +2/2");
+    expect(match("1:1", "2:1, 2:2", { isSameUnit: true })).toBe("1, +2");
+    expect(match("1:1", "2:1", {}, false)).toBe("STAIRCASE_UNCLEAR");
+  });
+
+  it("reads the staircase's column also below subheadings", async () => {
+    const csv = "Top;Stiege\nStiege 1;\n1;1\nStiege 2;\n1;2";
+    const { rows } = await readList(csv, { required: ["unit"], now: new Date() });
+    expect(rows.map(({ faults }) => faults)).toEqual([{}, {}]);
+  });
+});

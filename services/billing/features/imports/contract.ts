@@ -75,6 +75,7 @@ const amountOptions = {
   ...commonOptions,
 };
 
+const unitCells = { unit: line(200), staircase: Type.Optional(line(200)) };
 const minorUnits = (minimum: number) =>
   Type.Integer({
     minimum,
@@ -108,7 +109,7 @@ export const sheetActions = {
       id: Id,
       ...balanceOptions,
       ...rowsOrFile({
-        unit: line(200),
+        ...unitCells,
         name: Type.Optional(line(200)),
         amount: minorUnits(-MAX_AMOUNT),
       }),
@@ -147,7 +148,7 @@ export const sheetActions = {
     params: {
       id: Id,
       ...amountOptions,
-      ...rowsOrFile({ unit: line(200), amount: Type.Optional(minorUnits(0)) }),
+      ...rowsOrFile({ ...unitCells, amount: Type.Optional(minorUnits(0)) }),
     },
     result: Type.Object({
       total: described(
@@ -197,7 +198,7 @@ const chargeOptions = {
 
 const RowSchema = Type.Object(
   {
-    unit: line(200),
+    ...unitCells,
     text: line(MAX_CHARGE_TEXT),
     amount: Type.Integer({
       minimum: -MAX_AMOUNT,

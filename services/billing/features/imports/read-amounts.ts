@@ -5,6 +5,7 @@
 
 import type { Columns } from "#shared/tables/columns";
 import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
+import { STAIRCASE_COLUMN, UNIT_COLUMN } from "#shared/tables/unit-matcher";
 import { MAX_AMOUNT } from "../../documents/basics/money.ts";
 import { MAX_SHEET_ROWS } from "./schemas.ts";
 import {
@@ -25,7 +26,6 @@ import {
   rejectAmountColumn,
   type Sheet,
   type SheetInput,
-  UNIT_COLUMN,
   type Unit,
 } from "./unit-sheet.ts";
 
@@ -42,6 +42,7 @@ const parseSide = (text: string | undefined, positiveSide: number): number =>
 
 const BALANCE_COLUMNS = {
   unit: UNIT_COLUMN,
+  staircase: STAIRCASE_COLUMN,
   name: {
     type: "text",
     headings: "payer, Zahler, платник, ПІБ",
@@ -77,6 +78,7 @@ const BALANCE_COLUMNS = {
 
 const AMOUNT_COLUMNS = {
   unit: UNIT_COLUMN,
+  staircase: STAIRCASE_COLUMN,
   amount: {
     type: "amount",
     headings: "",
@@ -90,6 +92,7 @@ interface ParsedRow {
   line: number;
   values: {
     unit?: string;
+    staircase?: string;
     name?: string;
     amount?: number;
     debt?: number;
@@ -117,9 +120,9 @@ function resolveUnits(
   toAmount: (values: ParsedRow["values"]) => number | null | undefined,
 ): Sheet<AmountRow> {
   const { lines: _, ...sheet } = openedSheet;
-  const findUnit = createUnitFinder(units);
+  const findUnit = createUnitFinder(units, sheet.rows);
   const rows = sheet.rows.flatMap(({ line, values, faults }) => {
-    const { unit, fault: unitFault } = findUnit(values.unit, day);
+    const { unit, fault: unitFault } = findUnit(values, day);
     const amount = toAmount(values);
     if (!unit && amount === null && !faults) {
       sheet.leftOut.push(

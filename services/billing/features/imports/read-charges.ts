@@ -10,6 +10,7 @@ import {
   toLeftOut,
 } from "#shared/tables/findings";
 import type { Row } from "#shared/tables/read-table";
+import { STAIRCASE_COLUMN, UNIT_COLUMN } from "#shared/tables/unit-matcher";
 import { nameKey } from "#shared/text/name-key";
 import { MAX_AMOUNT } from "../../documents/basics/money.ts";
 import { isPlausibleDay, plausibleYears } from "../../documents/basics/plausible-days.ts";
@@ -29,12 +30,12 @@ import {
   openSheet,
   type Sheet,
   type SheetInput,
-  UNIT_COLUMN,
   type Unit,
 } from "./unit-sheet.ts";
 
 const CHARGE_COLUMNS = {
   unit: UNIT_COLUMN,
+  staircase: STAIRCASE_COLUMN,
   text: {
     type: "text",
     headings: "description, Beschreibung, Buchungstext, опис",
@@ -88,7 +89,7 @@ export async function readCharges(
   });
   const openedSheet = applySignWords(rawSheet, input, building);
   const { rows, lines: _, ...sheet } = openedSheet;
-  const findUnit = createUnitFinder(building.units);
+  const findUnit = createUnitFinder(building.units, rows);
   const result: Sheet<ChargeRow> = { ...sheet, rows: [] };
   for (const row of rows) {
     const { line, values } = row;
@@ -98,7 +99,7 @@ export async function readCharges(
       );
       continue;
     }
-    const { unit, fault } = findUnit(values.unit, values.due ?? "");
+    const { unit, fault } = findUnit(values, values.due ?? "");
     const faults = findRowFaults(row, fault, building.now);
     const amount = applySign(values.amount ?? 0, values.direction);
     if (amount === undefined)

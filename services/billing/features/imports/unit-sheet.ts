@@ -1,7 +1,7 @@
 /** The code that all imports of spreadsheets with a row for each unit (flat) share. It runs in a worker thread. */
 
 import { type FieldError, InvalidInputError } from "#backbone/basics";
-import type { ColumnDef, Columns } from "#shared/tables/columns";
+import type { Columns } from "#shared/tables/columns";
 import { findCountryByTimeZone } from "#shared/tables/conventions";
 import { createFinding, explainRemovedUnit, type Finding } from "#shared/tables/findings";
 import type { Line } from "#shared/tables/grid";
@@ -14,17 +14,10 @@ import {
   type TableDef,
 } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
-import { unitKey } from "#shared/text/name-key";
+import { explainDoubt, UnitMatcher } from "#shared/tables/unit-matcher";
 import { TooMuchWorkError } from "#shared/workers/errors";
 import { type BillableUnit, existsOnDay } from "../../sources/house-fees/unit-history.ts";
 
-export const UNIT_COLUMN = {
-  type: "text",
-  headings: "flat, apartment, Wohnung, Einheit, квартира",
-  fallbackHeadings: `unit name, unit no, unit number, flat no, flat number, apartment no, apartment number, apt, apt no, WE,
-    WE-Nr, Whg, Whg-Nr, Wohnung Nr, Wohnungsnr, Wohnungsnummer, Wohneinheit, Einheit Nr, Mieteinheit, Top, кв, № кв,
-    № квартири, номер квартири, приміщення`,
-} as const satisfies ColumnDef;
 const UNKNOWN_UNIT = createFinding(
   "UNIT_UNKNOWN",
   "does not name one unit of this building",
@@ -40,7 +33,14 @@ export interface SheetInput<C extends Columns> extends TableOptions, SignWords {
 
 export type Unit = Pick<
   BillableUnit,
-  "unitId" | "name" | "holders" | "joint" | "isRetired" | "firstDay" | "lastDay"
+  | "unitId"
+  | "name"
+  | "staircase"
+  | "holders"
+  | "joint"
+  | "isRetired"
+  | "firstDay"
+  | "lastDay"
 >;
 export interface BuildingInfo {
   units: readonly Unit[];
@@ -121,32 +121,43 @@ export async function openSheet<C extends Columns>(
   });
 }
 
+interface UnitCells {
+  unit?: string;
+  staircase?: string;
+}
+const toNamedUnit = ({ unit: name = "", staircase }: UnitCells) => ({ name, staircase });
+
 /**
- * Creates a function that finds the unit with a given name on a given day. Several units can have the same normalised
+ * Creates a function that finds the unit that a row names on a given day. Several units can have the same normalised
  * name, such as a removed unit and its successor. The function then prefers a unit whose dates include that day, then a
  * unit that was not removed, and then the exact spelling.
  */
 export function createUnitFinder(
   units: readonly Unit[],
-): (unitName: string | undefined, day: string) => { unit?: Unit; fault?: Finding } {
-  const unitsByNameKey = Map.groupBy(units, ({ name }) => unitKey(name));
-  return (unitName = "", day) => {
-    const candidates = unitsByNameKey.get(unitKey(unitName)) ?? [];
+  rows: readonly { values: UnitCells }[],
+): (cells: UnitCells, day: string) => { unit?: Unit; fault?: Finding } {
+  const matcher = new UnitMatcher(
+    units,
+    rows.flatMap(({ values }) => (values.unit ? toNamedUnit(values) : [])),
+  );
+  return (cells, day) => {
+    const row = toNamedUnit(cells);
+    const match = matcher.match(row, (candidate) => existsOnDay(candidate, day));
     const criteria: ((unit: Unit) => boolean)[] = [
       ({ firstDay, lastDay }) => (firstDay ?? day) <= day && day <= (lastDay ?? day),
       ({ lastDay }) => !lastDay,
-      ({ name }) => name === unitName,
+      ({ name }) => name === row.name,
     ];
     const [unit, secondUnit] = criteria.reduce(
       (remainingUnits, matchesCriterion) =>
         remainingUnits.some(matchesCriterion)
           ? remainingUnits.filter(matchesCriterion)
           : remainingUnits,
-      candidates.filter((candidate) => existsOnDay(candidate, day)),
+      match.units,
     );
-    if (secondUnit || candidates.length === 0) return { fault: UNKNOWN_UNIT };
-    return unit
-      ? { unit }
-      : { fault: explainRemovedUnit(candidates.map(({ lastDay }) => lastDay)) };
+    if (match.fault || secondUnit) return { fault: match.fault ?? UNKNOWN_UNIT };
+    if (unit) return match.isDoubtful ? { fault: explainDoubt(unit) } : { unit };
+    const lastDays = matcher.match(row).units.map(({ lastDay }) => lastDay);
+    return { fault: lastDays.length > 0 ? explainRemovedUnit(lastDays) : UNKNOWN_UNIT };
   };
 }

@@ -219,6 +219,7 @@ export const existsOnDay = (
 export interface BillableUnit {
   unitId: string;
   name: string;
+  staircase?: string;
   /** The unit's share of the building in basis points, if a manager has set one for fees. */
   share: number | null;
   /** The unit's share from the building's list of units. It can use any scale, such as thousandths. */

@@ -124,6 +124,7 @@ export async function loadOccupancy(
     const unit = {
       unitId: id,
       name,
+      ...(details.staircase && { staircase: details.staircase }),
       share,
       listedShare,
       area,

@@ -54,6 +54,7 @@ export const occupancy = implement(
     const withHistory = (unit: UnitDoc) => ({
       id: unit._id,
       name: unit.name,
+      ...(unit.staircase && { staircase: unit.staircase }),
       share: unit.share,
       shares: getShareHistory(unit),
       inUse: getUseHistory(unit._id),
