@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { api, download } from "../api/api.ts";
+import { api } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { LANGUAGES, language } from "../language/language.ts";
 import { loadTexts, setLocale } from "../language/texts.ts";
@@ -95,7 +95,9 @@ export default function Profile(): VNode {
       <Card title={t.yourData}>
         <div class="d-flex flex-wrap gap-2">
           <ActionButton
-            onClick={() => download("my-data.json", "get", "/users/me/export")}
+            onClick={() =>
+              import("./export-data.ts").then(({ saveOwnData }) => saveOwnData())
+            }
           >
             {t.exportData}
           </ActionButton>

@@ -57,7 +57,7 @@ export function renderPrivacyPage(contracts: readonly Contract[]): string {
     "This page is the software's part of the record of processing activities (article 30 of the GDPR). Add your name and contact details, and your contracts with the recipients.",
     "## Exporting and deleting a person's data",
     "A user downloads their data with `GET /users/me/export`, and deletes their account with `DELETE /users/me`. " +
-      "For somebody who can't log in or has died, an administrator uses `DELETE /users/{id}`.",
+      "For somebody who can't log in or has died, an administrator uses `DELETE /users/{id}`. Each of the user's own files has a `url` that works for 15 minutes, so the portal downloads the files, and saves them with the data as a ZIP file.",
     WITHHELD_SECTION,
     "When an account is deleted, every service erases that person's data within about two minutes ([how this works](../contributors/adr/0010-personal-data-is-declared.md)). " +
       "Restoring a backup can [bring a deleted account back](backup.md#deleted-accounts). MongoDB's log of recent writes, the oplog, can keep erased data for months. " +

@@ -1,7 +1,9 @@
 import { implement } from "#shared/domain/implement";
+import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { linkReadableFiles } from "../files/access.ts";
-import { toAttachedFile } from "../files/files.ts";
+import { FILE_LINK_PATH, toAttachedFile } from "../files/files.ts";
 import { viewBlock, viewConversation } from "../messages/conversations.ts";
+import { mayRead } from "../model.ts";
 import { viewFlag } from "../moderation/moderation.ts";
 import {
   blocks,
@@ -70,7 +72,18 @@ export const exportPerson = implement(
     ]);
     const viewer = await loadViewer(db, await call("iam.getActor", { userId }), call);
     const links = await linkReadableFiles(db, ownFiles, viewer, now);
-    const urls = new Map(links.map(({ id, url }) => [id, url]));
+    // The files of a person's own texts stay theirs after a move-out. Those of announcements are the building's.
+    const availableIds = new Set(
+      [
+        ...ownPosts.filter(({ kind = "post" }) => kind === "post"),
+        ...ownComments,
+        ...sentMessages,
+      ]
+        .filter((doc) => mayRead(doc, viewer.actor))
+        .flatMap((doc) => doc.files ?? [])
+        .map(({ id }) => id),
+    ).union(new Set(links.map(({ id }) => id)));
+    const buildLinks = createFileLinker(FILE_LINK_PATH, await loadFileSecret(db), now);
     return {
       posts: ownPosts.map((doc) => viewPost(doc, people, true)),
       comments: ownComments.map((doc) => viewComment(doc, people, true)),
@@ -86,7 +99,7 @@ export const exportPerson = implement(
       blocks: ownBlocks.map((doc) => viewBlock(doc, people)),
       files: ownFiles.map((file) => ({
         ...toAttachedFile(file),
-        url: urls.get(file._id) ?? null,
+        url: availableIds.has(file._id) ? buildLinks(file._id, file).url : null,
       })),
       silences: ownSilences.map(viewSilence(people)),
       reads: ownReadReceipts.map(({ postId, at }) => ({ postId, at: at.toISOString() })),

@@ -211,6 +211,18 @@ describe("files", () => {
     expect([(await open(link.url)).status, await seenBy(ann)]).toEqual([404, []]);
   });
 
+  it("the export of a resident who has moved out still has the photos of her posts", async () => {
+    const cleo = await rest.newPerson(admin, "Cleo");
+    await rest.moveIn(cleo, manager, unitId);
+    const { id } = await send(cleo);
+    const post = { buildingId, title: "The yard", body: "In bloom.", fileIds: [id] };
+    await rest.ok(201, rest.as(cleo).post("/posts", post));
+    await rest.moveOut(cleo);
+    const { files } = (await rest.as(cleo).get("/users/me/export")).body.services
+      .community;
+    expect((await measure(files[0].url)).width).toBe(900);
+  });
+
   it("a user with 50 uploads that are not attached to anything can't upload more until they attach one", async () => {
     const { id } = await send(manager);
     await copyUpTo(

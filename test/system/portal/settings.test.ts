@@ -1,6 +1,7 @@
 /** Tests documents, search, account settings and push notifications in the portal. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "@jest/globals";
+import { strFromU8, unzipSync } from "fflate";
 import { generate } from "otplib";
 import { generateVAPIDKeys } from "web-push";
 import { PNG } from "#harness/product";
@@ -57,7 +58,7 @@ describeInChromium("documents, search and settings", () => {
     expect(await page.getByRole("button", { name: "Delete" }).count()).toBe(0);
   });
 
-  it("neighbours see a resident's profile picture instead of her initials, and a list loads all pictures in one request", async () => {
+  it("neighbours see a resident's profile picture instead of her initials, her export has it with her photos, and a list loads all pictures in one request", async () => {
     const [eva, finn] = [await newResident("Eva"), await newResident("Finn")];
     const evasPage = await logIn(eva, "/app/settings");
     await evasPage
@@ -66,6 +67,37 @@ describeInChromium("documents, search and settings", () => {
     await press(evasPage, "Save");
     await evasPage.locator(".avatar img[src^='/api/']").waitFor();
     await look(evasPage, "profile-picture");
+
+    const { body: ticket } = await rest.ok(
+      201,
+      rest.as(eva).post("/tickets", {
+        unitId,
+        category: "other",
+        title: "Tap",
+        description: "Drips",
+      }),
+    );
+    for (const _ of [1, 2])
+      await rest.ok(
+        201,
+        rest.as(eva).call("POST", `/tickets/${ticket.id}/attachments?name=tap.png`, PNG),
+      );
+    const [saved] = await Promise.all([
+      evasPage.waitForEvent("download"),
+      press(evasPage, "Download my data"),
+    ]);
+    const archive = unzipSync(readFileSync(await saved.path()));
+    const { avatar, services } = JSON.parse(strFromU8(archive["my-data.json"]));
+    expect(
+      services.tickets.attachments.map(({ url, bytes }) => [
+        url,
+        archive[url].length - bytes,
+      ]),
+    ).toEqual([
+      ["files/1-tap.png", 0],
+      ["files/2-tap.png", 0],
+    ]);
+    expect(strFromU8(archive[avatar].slice(8, 12))).toBe("WEBP");
 
     const page = await logIn(finn, "/app/menu");
     const avatarRequests = [];
