@@ -3,6 +3,7 @@
  * selection, which clears the error of an earlier attempt.
  */
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Booking, type Resource } from "../api/api.ts";
 import { queryClient } from "../api/hooks.ts";
@@ -12,6 +13,7 @@ import { usePerson, worksIn } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { ControlledSelect } from "../ui/choice.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
+import { BookSeries, listWeeklyDates, RepeatSelect } from "./book-series.tsx";
 import { isTaken, type Slot } from "./days.ts";
 import { getNewBookingPath } from "./next-step.ts";
 import { formatTimeRange } from "./parts.tsx";
@@ -44,6 +46,12 @@ export function ConfirmBooking(
   const units =
     room.unit === "hour" ? (slots.length * room.slotMinutes) / 60 : slots.length;
   const needsWaitingList = slots.some(isTaken);
+  // The API offers a series only for a room that costs nothing.
+  const dates =
+    room.price > 0 || needsWaitingList ? [] : listWeeklyDates(room, times.from);
+  const [count, setCount] = useState(1);
+  const seriesDates = dates.slice(0, count);
+  const selectionKey = [times.from, times.to, userId, needsWaitingList, count].join();
   async function book(): Promise<void> {
     const booking = await api.post("/bookings", {
       body: { resourceId: id, ...times, userId },
@@ -61,6 +69,9 @@ export function ConfirmBooking(
   return (
     <>
       {worksIn(me, buildingId) && <BookerSelect room={room} bookerState={bookerState} />}
+      {dates.length > 1 && (
+        <RepeatSelect dates={dates} count={count} onChange={setCount} />
+      )}
       <div role="status">
         <div class="fw-semibold">{formatTimeRange(times, room.timeZone)}</div>
         {needsWaitingList
@@ -73,10 +84,18 @@ export function ConfirmBooking(
           <p class="alert alert-warning mt-2 mb-0">{t.mustPay}</p>
         )}
       </div>
+      {seriesDates.length > 1 && (
+        <BookSeries
+          key={selectionKey}
+          booking={{ resourceId: id, ...times, userId }}
+          dates={seriesDates}
+          onBooked={onBooked}
+        />
+      )}
       {/* The button is hidden if a taken time is selected for somebody else, because users can only put themselves on the waiting list. */}
-      {(isOwn || !needsWaitingList) && (
+      {seriesDates.length < 2 && (isOwn || !needsWaitingList) && (
         <ActionButton
-          key={[times.from, times.to, userId, needsWaitingList].join()}
+          key={selectionKey}
           kind="primary"
           explain={explain}
           onClick={needsWaitingList ? joinWaitingList : book}

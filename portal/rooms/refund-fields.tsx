@@ -39,19 +39,10 @@ export const RefundFields = ({
   </fieldset>
 );
 
-/** @throws InputError if a row is half empty, or promises a refund that an earlier cancellation would not get */
-export function readRefundTiers({ getAll }: FormValues): Tiers {
-  const tiers = getAll("hoursBefore").flatMap((hours, row) => {
+/** @throws InputError if a row is half empty */
+export const readRefundTiers = ({ getAll }: FormValues): Tiers =>
+  getAll("hoursBefore").flatMap((hours, row) => {
     const percent = getAll("refundPercent")[row];
     if (!hours !== !percent) throw new InputError(t.termsIncomplete);
     return hours ? { hoursBefore: Number(hours), refundPercent: Number(percent) } : [];
   });
-  for (const { hoursBefore, refundPercent } of tiers)
-    if (
-      tiers.some(
-        (tier) => tier.hoursBefore >= hoursBefore && tier.refundPercent < refundPercent,
-      )
-    )
-      throw new InputError(t.termsContradict);
-  return tiers;
-}

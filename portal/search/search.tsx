@@ -86,6 +86,7 @@ export default function Search(): VNode {
           )}
         </PagedList>
       )}
+      {q && <p class="small text-body-secondary mt-3">{t.notSearched}</p>}
     </Page>
   );
 }

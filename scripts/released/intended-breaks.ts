@@ -11,7 +11,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "Three options without effect are gone": [
     `type BackboneOptions: Type '"defaults"' is not assignable to type 'keyof BackboneOptions'.`,
   ],
-  "An import asks about a row that may be an erased stay": [
+  "An import asks about a row that may be an erased stay or in another staircase": [
     "route POST /api/v1/buildings/{id}/import: takes /query answers",
     "route POST /api/v1/buildings/{id}/contacts: takes /query answers",
     "action residency.importHouse: takes /answers",
@@ -22,6 +22,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   ),
   "No danger or ticket ends unseen": [],
   "A session alone deletes no account, and makes no key or webhook": [],
+  "Contradictory cancellation terms are rejected": [],
   "A bank entry that may be booked already waits": [],
   "A retired building rejects writes": ["error WORKPLACE_RETIRED: it was removed"],
 };

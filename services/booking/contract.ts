@@ -235,6 +235,16 @@ export const booking = defineContract({
       },
       { personal: { of: "userId", blank: { reason: null } } },
     ),
+    /** The resource was closed at the booking's time, and a manager has opened it again. */
+    "booking.reopened": event({
+      ...bookingFields,
+      userId,
+      ...span,
+      status: BookingStatusSchema,
+      isBulk,
+      actorId,
+      version,
+    }),
     /** An upgrade has cancelled the future bookings of somebody who had been removed from the staff. */
     "booking.leftovers_cancelled": event({
       userId: Id,

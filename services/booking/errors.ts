@@ -36,6 +36,11 @@ export const ExceptionTwiceError = invalid(
   (date: string) => `There are two exceptions for ${date}. Combine them into one.`,
   at("/exceptions", "contains a date twice"),
 );
+export const TermsContradictError = invalid(
+  "TERMS_CONTRADICT",
+  "The cancellation terms contradict each other. Give each deadline one refund, and refund no more for a later cancellation than for an earlier one.",
+  at("/cancellation", "contradicts itself"),
+);
 export const LengthRangeError = invalid(
   "LENGTH_RANGE",
   (limit: number) =>

@@ -190,27 +190,33 @@ export function publishRefundDue(
   );
 }
 
+const toClosureFields = (booking: BookingDoc, actorId: string) => ({
+  ...toBookingFields(booking),
+  userId: booking.userId,
+  startsAt: booking.from.toISOString(),
+  endsAt: booking.to.toISOString(),
+  status: booking.status,
+  actorId,
+  isBulk: true,
+});
+
 export function publishKept(
   tx: Tx<"booking">,
   booking: BookingDoc,
   reason: string | null,
   actorId: string,
 ): void {
-  const { _id, userId, status, from, to } = booking;
-  const span = { startsAt: from.toISOString(), endsAt: to.toISOString() };
-  tx.publish(
-    "booking.kept",
-    {
-      ...toBookingFields(booking),
-      userId,
-      ...span,
-      status,
-      reason,
-      actorId,
-      isBulk: true,
-    },
-    { aggregateId: _id },
-  );
+  const fields = { ...toClosureFields(booking, actorId), reason };
+  tx.publish("booking.kept", fields, { aggregateId: booking._id });
+}
+
+export function publishReopened(
+  tx: Tx<"booking">,
+  booking: BookingDoc,
+  actorId: string,
+): void {
+  const fields = toClosureFields(booking, actorId);
+  tx.publish("booking.reopened", fields, { aggregateId: booking._id });
 }
 
 export function publishMoved(

@@ -204,7 +204,7 @@ export const rules = {
   cancellation: Type.Array(TierSchema, {
     maxItems: 10,
     description:
-      "The cancellation policy. Of the tiers whose `hoursBefore` a cancellation meets, the one with the most hours determines the refund. If it meets none, nothing is refunded.",
+      "The cancellation policy. Of the tiers whose `hoursBefore` a cancellation meets, the one with the most hours determines the refund. If it meets none, nothing is refunded. An earlier cancellation must not get less than a later one.",
   }),
 };
 

@@ -118,6 +118,7 @@ export const notifications = defineContract({
     "registration.repeated",
     "booking.moved",
     "booking.kept",
+    "booking.reopened",
     "booking.offered",
     "booking.cancelled",
     "refund.issued",

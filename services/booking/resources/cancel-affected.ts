@@ -3,16 +3,17 @@
  * manager must decide whether these bookings are kept or cancelled.
  */
 
+import { isDeepStrictEqual } from "node:util";
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import type { NameContext } from "#shared/directory/names";
 import { applyCancellation } from "../bookings/decisions.ts";
 import { setTimer } from "../bookings/timers.ts";
 import { BookingsAffectedError, CancelReasonMissingError } from "../errors.ts";
-import { publishKept, publishStatusChange } from "../events.ts";
+import { publishKept, publishReopened, publishStatusChange } from "../events.ts";
 import { ACTIVE_STATUSES, type BookingDoc } from "../model.ts";
 import { loadBookingNames } from "../names.ts";
 import { bookings, saveBooking } from "../repository.ts";
-import { isAffectedByChange, viewAffected } from "./affected-bookings.ts";
+import { isAffectedByChange, isClosedDuring, viewAffected } from "./affected-bookings.ts";
 import type { BookableResourceDoc } from "./resource.ts";
 
 const JOB_KIND = "close";
@@ -102,6 +103,22 @@ export async function handleAffected(
       return { kind: JOB_KIND, key: `${after._id}/${after.version}/${index}`, data };
     }),
   );
+}
+
+/** Tells the holders of bookings in a closed time if the change opens the resource for all of that time. */
+export async function announceReopening(
+  tx: Tx<"booking">,
+  before: BookableResourceDoc,
+  after: BookableResourceDoc,
+  actorId: string,
+): Promise<void> {
+  const fields = ["status", "openingHours", "exceptions"] as const;
+  if (fields.every((field) => isDeepStrictEqual(before[field], after[field]))) return;
+  for (const booking of await bookings(tx)
+    .find(buildFutureFilter(after, tx.now))
+    .toArray())
+    if (isClosedDuring(before, booking) && !isClosedDuring(after, booking))
+      publishReopened(tx, booking, actorId);
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Creates and changes bookable resources, and validates their rules. */
 
+import { isDeepStrictEqual } from "node:util";
 import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import {
@@ -7,6 +8,7 @@ import {
   HoursOverlapError,
   LengthRangeError,
   OpeningEmptyError,
+  TermsContradictError,
 } from "../errors.ts";
 import { ResourceSchema } from "../schemas.ts";
 import type { BookableResourceDoc, Rules } from "./bookable.ts";
@@ -41,7 +43,7 @@ export type RulesParams = Pick<Rules, "name" | "kind" | "unit" | "openingHours">
 
 /**
  * Builds a new resource, with defaults for the rules that are not given.
- * @throws LengthRangeError, OpeningEmptyError, HoursOverlapError or ExceptionTwiceError if the rules are invalid
+ * @throws LengthRangeError, OpeningEmptyError, HoursOverlapError, ExceptionTwiceError, TermsContradictError
  */
 export function newResource(
   id: string,
@@ -60,12 +62,13 @@ export function newResource(
     updatedAt: now,
   };
   checkRules(resource);
+  checkTerms(resource);
   return resource;
 }
 
 /**
  * Returns the resource with the changes applied.
- * @throws LengthRangeError, OpeningEmptyError, HoursOverlapError or ExceptionTwiceError if the new rules are invalid
+ * @throws LengthRangeError, OpeningEmptyError, HoursOverlapError, ExceptionTwiceError, TermsContradictError
  */
 export function applyResourceChanges(
   before: BookableResourceDoc,
@@ -74,6 +77,9 @@ export function applyResourceChanges(
 ): BookableResourceDoc {
   const updatedResource = revise(before, now, changes);
   checkRules(updatedResource);
+  // Stored terms are not checked, so that they never keep a manager from closing the resource.
+  if (!isDeepStrictEqual(updatedResource.cancellation, before.cancellation))
+    checkTerms(updatedResource);
   return updatedResource;
 }
 
@@ -101,6 +107,17 @@ function checkRules(rules: Rules): void {
   const duplicateDate = dates.find((date, index) => dates.indexOf(date) !== index);
   if (duplicateDate) throw new ExceptionTwiceError(duplicateDate);
   for (const { hours } of exceptions) checkHours(hours, "exceptions");
+}
+
+/** Checks that no tier promises a refund that an earlier or simultaneous cancellation would not get. */
+function checkTerms({ cancellation: tiers }: Rules): void {
+  for (const { hoursBefore, refundPercent } of tiers)
+    if (
+      tiers.some(
+        (tier) => tier.hoursBefore >= hoursBefore && tier.refundPercent < refundPercent,
+      )
+    )
+      throw new TermsContradictError();
 }
 
 interface Hours {

@@ -142,6 +142,19 @@ export const onBooking = {
       },
     ];
   },
+  "booking.reopened": async ({ payload }, tx) => {
+    const { bookingId, userId, actorId, startsAt, endsAt, status } = payload;
+    const slot = await loadSlot(tx, payload, startsAt, endsAt);
+    return [
+      {
+        to: [userId],
+        except: actorId,
+        template: "booking_status_changed",
+        variables: { ...slot, status, reason: null, isReopened: true },
+        subject: toSubject(bookingId),
+      },
+    ];
+  },
   "booking.moved": async (event, tx) => {
     const { bookingId, userId, actorId, from, to, stillAwaitsApproval } = event.payload;
     if (userId === null || (userId === actorId && !stillAwaitsApproval)) return [];

@@ -175,6 +175,7 @@ export const SAMPLES: TemplateVariables = {
     status: "rejected",
     reason: "The heating is being repaired.",
     isClosed: false,
+    isReopened: false,
   },
   booking_moved: { ...slot, endsAt: "2030-03-03T09:00:00.000Z" },
   payment_disputed: {

@@ -175,6 +175,8 @@ export interface TemplateVariables
     refund?: Money;
     /** Whether the resource has been closed for the booking's time. The status has then not changed. */
     isClosed?: boolean;
+    /** Whether the resource is open again at the booking's time. The status has not changed either. */
+    isReopened?: boolean;
   };
   booking_moved: Slot;
   invoice_issued: {

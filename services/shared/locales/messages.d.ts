@@ -251,8 +251,8 @@ export type Messages = {
     "body": (values: { when: string | number; lastAt: string | number }) => string;
   };
   "notifications/booking_status_changed": {
-    "title": (values: { isClosed: string | boolean; resource: string | number; status: string | boolean }) => string;
-    "body": (values: { hasReason: string | boolean; when: string | number; reason: string | number; isClosed: string | boolean; status: string | boolean }) => string;
+    "title": (values: { isReopened: string | boolean; resource: string | number; isClosed: string | boolean; status: string | boolean }) => string;
+    "body": (values: { hasReason: string | boolean; when: string | number; reason: string | number; isClosed: string | boolean; status: string | boolean; isReopened: string | boolean }) => string;
   };
   "notifications/booking_to_approve": {
     "title": (values: { resource: string | number }) => string;

@@ -228,6 +228,12 @@ it("shortening opening hours lists the affected bookings, which the manager then
     return body.status === "cancelled" ? body : undefined;
   }, "the booking to be cancelled");
   expect(gone.reason).toBe("The stove is repaired.");
+  await rest.ok(200, patch({ openingHours: sauna.openingHours, exceptions: [] }));
+  await rest.settled();
+  expect((await rest.as(ann).get("/notifications")).body.items[0]).toMatchObject({
+    title: expect.stringContaining("is open again at the time of your booking"),
+    subject: { id: made.id },
+  });
   expect((await rest.as(ann).get(`/bookings/${made.id}`)).body.status).toBe("confirmed");
 });
 

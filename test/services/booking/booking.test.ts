@@ -190,7 +190,7 @@ describe("approving a booking of a closed room", () => {
     });
   const closedTime = { code: "BOOKING_IN_CLOSED_TIME" };
 
-  it("is rejected while the day is closed or the room is inactive, and works once it is open", async () => {
+  it("is rejected while the day is closed or the room is inactive, and works once it is open, which its holder is told once", async () => {
     const hour = await openRoom("Loft", 0, { needsApproval: true });
     const { id } = await asAnn("booking.create", hour);
     const change = (rules) =>
@@ -203,7 +203,13 @@ describe("approving a booking of a closed room", () => {
     await expect(asManager("booking.approve", { id })).rejects.toMatchObject(closedTime);
     await change({ exceptions: [], status: "inactive" });
     await expect(asManager("booking.approve", { id })).rejects.toMatchObject(closedTime);
+    const readReopenings = () => booking.published("booking.reopened", { bookingId: id });
+    expect(await readReopenings()).toEqual([]);
     await change({ status: "active" });
+    await change({ exceptions: [{ date: "2020-01-01", hours: [] }] });
+    expect(await readReopenings()).toMatchObject([
+      { userId: ann.userId, status: "pending_approval" },
+    ]);
     expect((await asManager("booking.approve", { id })).status).toBe("confirmed");
   });
 

@@ -228,6 +228,23 @@ describeInChromium("room bookings", () => {
     expect(await row(office, "Cancelled").count()).toBe(2);
   });
 
+  it("a resident sees which dates of a weekly series are taken, and books the others", async () => {
+    const room = await newRoom("Studio", {
+      exceptions: [{ date: `${YEAR}-01-22`, hours: [] }],
+    });
+    await book(manager, room, `${YEAR}-01-15T11:00`, `${YEAR}-01-15T12:00`);
+    const page = await logIn(await newResident("Liv"), `/app/rooms/${room.id}`);
+    await chooseAt(page, "11:00");
+    await page.getByLabel("Repeat").selectOption("4");
+    await button(page, "Book 4 dates").click();
+    await sees(page, /15 Jan: Taken/);
+    await sees(page, /22 Jan: Closed/);
+    await look(page, "series-conflicts");
+    await button(page, "Book the other 2 dates").click();
+    await row(page, /29 Jan.*11:00/).waitFor();
+    expect(await row(page, "Confirmed").count()).toBe(2);
+  });
+
   it("a new resident can book immediately after joining", async () => {
     const { id } = await newRoom("Workshop");
     const dan = await rest.newPerson(admin, "Dan");

@@ -6,9 +6,10 @@ import { toLocalTime, toTimestamp } from "#shared/days";
 import { checkSpan, parseTime } from "../../../services/booking/bookings/period.ts";
 import { computeAvailability } from "../../../services/booking/resources/availability.ts";
 import { computeDay } from "../../../services/booking/resources/calendar.ts";
-import type {
-  BookableResourceDoc,
-  RulesParams,
+import {
+  applyResourceChanges,
+  type BookableResourceDoc,
+  type RulesParams,
 } from "../../../services/booking/resources/resource.ts";
 import { bookable } from "../../support/bookable.ts";
 import { codeOf } from "../../support/code-of.ts";
@@ -251,5 +252,33 @@ describe("contradictory booking rules", () => {
     expect(getErrorCode({ minSlots: 3, maxSlots: 2 })).toBe("LENGTH_RANGE");
     expect(getErrorCode({ unit: "day", maxSlots: 15 })).toBe("LENGTH_RANGE");
     expect(getErrorCode({ unit: "day", maxSlots: 14 })).toBe("");
+  });
+});
+
+describe("cancellation terms", () => {
+  const terms = (...tiers: number[][]) => ({
+    cancellation: tiers.map(([hoursBefore, refundPercent]) => ({
+      hoursBefore,
+      refundPercent,
+    })),
+  });
+  const contradictory = terms([48, 50], [24, 100]);
+
+  it.each([
+    [contradictory, "TERMS_CONTRADICT"],
+    [terms([24, 0], [24, 100]), "TERMS_CONTRADICT"],
+    [terms([24, 50], [48, 100], [72, 100]), ""],
+    [terms(), ""],
+  ])("a new or changed resource with %j gets the error '%s'", (rules, code) => {
+    expect(codeOf(() => bookable(rules))).toBe(code);
+    expect(codeOf(() => applyResourceChanges(bookable({}), rules, new Date()))).toBe(
+      code,
+    );
+  });
+
+  it("a resource whose stored terms contradict each other can still be changed", () => {
+    const stored = { ...bookable({}), ...contradictory };
+    const changes = { status: "inactive", ...terms([48, 50], [24, 100]) };
+    expect(applyResourceChanges(stored, changes, new Date()).status).toBe("inactive");
   });
 });

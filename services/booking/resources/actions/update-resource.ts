@@ -8,7 +8,11 @@ import { createResourceViewer } from "../../pictures/pictures.ts";
 import { checkCurrency, resources } from "../../repository.ts";
 import { offerFreedTime } from "../../waiting/freed.ts";
 import { endClosedOffers } from "../../waiting/offers.ts";
-import { checkNoneAffected, handleAffected } from "../cancel-affected.ts";
+import {
+  announceReopening,
+  checkNoneAffected,
+  handleAffected,
+} from "../cancel-affected.ts";
 import { applyResourceChanges } from "../resource.ts";
 
 export const updateResource = implement("booking.updateResource", async (context) => {
@@ -37,6 +41,7 @@ export const updateResource = implement("booking.updateResource", async (context
     checkVersion(before, ifMatch);
     const after = applyResourceChanges(before, changes, tx.now);
     await handleAffected(tx, before, after, { affected, reason, actorId: actor.userId });
+    await announceReopening(tx, before, after, actor.userId);
     await checkCurrency(tx, after);
     await overwrite(tx, resources, after);
     publishResource(tx, after);

@@ -204,8 +204,11 @@ export const MAIL_PARTS_BY_TEMPLATE: {
   booking_series_created: ({ status }, context) => ({
     paragraphs: [context.text.body, describeNextStep(status, context)],
   }),
-  booking_status_changed: ({ status, reason, refund, isClosed, ...slot }, context) =>
-    isClosed
+  booking_status_changed: (
+    { status, reason, refund, isClosed, isReopened, ...slot },
+    context,
+  ) =>
+    isClosed || isReopened
       ? { paragraphs: [context.text.body] }
       : {
           facts: { time: context.formatPeriod(slot), reason },
