@@ -1,6 +1,6 @@
 /** Repeats a new booking every week. If some dates are unavailable, it shows them, and offers to book the others. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Resource } from "../api/api.ts";
 import { ApiError } from "../api/problem.ts";
@@ -68,6 +68,11 @@ export function BookSeries(props: {
   const { route } = useLocation();
   const [conflicts, setConflicts] = useState<Conflict[]>([]);
   const freeCount = dates.length - conflicts.length;
+  const container = useRef<HTMLDivElement>(null);
+  // On a phone, the tab bar would otherwise hide the list of dates.
+  useEffect(() => {
+    if (conflicts.length > 0) container.current?.scrollIntoView({ block: "nearest" });
+  }, [conflicts]);
   async function book(): Promise<void> {
     const skipConflicts = conflicts.length > 0;
     try {
@@ -83,7 +88,7 @@ export function BookSeries(props: {
     }
   }
   return (
-    <>
+    <div ref={container} class="d-grid gap-3">
       {conflicts.length > 0 && (
         <div class="alert alert-warning mb-0" role="alert">
           <p class="mb-2">{t.datesUnavailable({ count: conflicts.length })}</p>
@@ -101,6 +106,6 @@ export function BookSeries(props: {
           {(conflicts.length > 0 ? t.bookOthers : t.bookDates)({ count: freeCount })}
         </ActionButton>
       )}
-    </>
+    </div>
   );
 }

@@ -158,10 +158,10 @@ export class UnitMatcher<U extends NamedUnit> {
     const exact = placed.filter(({ name }) => name === keys.name);
     if (placed.length > 0) return toMatch(exact.length > 0 ? exact : placed);
     const [namesake] = named;
-    if (!namesake) return toMatch(eligible(this.#findSimilar(keys)), true);
-    // A name such as `2/1` identifies its unit, so the row only gives that unit another staircase.
-    if (namesake.hasPrefix) return toMatch(named);
-    if (namesake.staircase) return toMatch(this.repeatsNumbers ? [] : named, true);
+    // Where numbers repeat, the same number in another staircase is another unit.
+    if (!namesake || (namesake.staircase && !namesake.hasPrefix && this.repeatsNumbers))
+      return toMatch(eligible(this.#findSimilar(keys)), true);
+    if (namesake.staircase) return toMatch(named, true);
     return (this.#unmatchedStaircases.get(keys.number)?.size ?? 0) > 1
       ? { units: [], fault: explainDoubt(namesake.unit) }
       : toMatch(named, numbered.length > 0);

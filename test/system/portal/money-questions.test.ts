@@ -168,6 +168,15 @@ describeInChromium("billing decisions in the portal", () => {
     expect(items).toMatchObject([{ name: "Ben Ash", to: `${month}-15` }]);
   });
 
+  it("an import asks whether a flat in a staircase is a stored one, and previews the new name", async () => {
+    const page = await open("/people/import");
+    await uploadCsv(page, ["Stiege;Top", "B;1"]);
+    await sees(page, "may be the existing flat B1, or the new flat B/1");
+    await look(page, "questions-staircase");
+    await button(page, "New flats in another staircase").click();
+    await page.getByText("B/1", { exact: true }).waitFor();
+  });
+
   it("a manager confirms that a changed name in an import is the same person", async () => {
     const rows = [{ unit: "B1", name: "Ann Oak", email: "ann.oak@example.com" }];
     await callApi("POST", `${building}/import`, { rows });

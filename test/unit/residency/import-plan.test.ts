@@ -521,7 +521,6 @@ describe("units whose numbers begin again in each staircase", () => {
     ["1:1/1, 2:2/1", "3:1", "+3/1"],
     ["1:1/1, 2:2/1", "1:1/1, 2/1", "1/1, 2/1"],
     ["1:1/1, 2:2/1", "Stiege 2:Top 1, 01:1", "2/1, 1/1"],
-    ["1:1/1, 2:2/1", "Garden:2/1", "2/1"],
     ["1:1/1, 2:2/1", "1", "STAIRCASE_MISSING"],
     ["1:1/1, 2:2/1", "1:01. Jan, 2:1-Feb", "CELL_IS_DATE, CELL_IS_DATE"],
     ["1/1, 2/1", "1:1, 2:1", "1/1, 2/1"],
@@ -534,6 +533,7 @@ describe("units whose numbers begin again in each staircase", () => {
     ["A:1, B:2", "1, 2", "1, 2"],
     ["1", "1:1, 2:1", "STAIRCASE_UNCLEAR, STAIRCASE_UNCLEAR"],
     ["1:1", "2:1, 2:1, 2:2", "+2/1, +2/1, +2/2, UNIT_MAY_EXIST"],
+    ["1:1, 2:2-1", "1:1, 2:1", "1, +2/1, UNIT_MAY_EXIST"],
     ["A1, B1", "B:1", "+B/1, UNIT_MAY_EXIST"],
     ["1:1-2", "1:1-2, 1:2", "1-2, +2"],
   ])("with the units [%s], the rows [%s] are about [%s]", (stored, file, expected) => {
@@ -543,6 +543,7 @@ describe("units whose numbers begin again in each staircase", () => {
   it("adds a unit or corrects the stored unit's staircase, as the manager answers", () => {
     expect(match("1:1", "2:1, 2:2", { isSameUnit: false })).toBe("+2/1, +2/2");
     expect(match("1:1", "2:1, 2:2", { isSameUnit: true })).toBe("1, +2");
+    expect(match("2:2/1", "Garden:2/1", { isSameUnit: true })).toBe("2/1");
     expect(match("1:1", "2:1", {}, false)).toBe("STAIRCASE_UNCLEAR");
   });
 
