@@ -176,7 +176,7 @@ export interface ResidencyDoc extends ResourceDoc {
   isVacated?: true;
   /**
    * The details of the person's contact, which was deleted, at the latest when the residency ended. An import
-   * recognises the person's old row by them, which may differ from the account. They are erased with the account.
+   * recognises the person's stale row by them, which may differ from the account. They are erased with the account.
    */
   listedAs?: Record<"name" | "email" | "phone", string | null> & {
     formerNames?: string[];

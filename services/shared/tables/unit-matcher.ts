@@ -38,9 +38,11 @@ export interface UnitMatch<U> {
   fault?: Finding;
 }
 
+const dropDecimals = (text: string): string => text.replace(/^(\d+)[.,]0+$/, "$1");
+
 /** Removes what spreadsheet programs add to a number or drop from it, so that `007`, `7` and `7.0` are equal. */
 export const toNumberKey = (key: string): string =>
-  key.replace(/^0+(?=\d)/, "").replace(/^(\d+)[.,]0+$/, "$1");
+  dropDecimals(key.replace(/^0+(?=\d)/, ""));
 
 /** Matches a word before a number or letter, as in `Stiege 2` and `Top 1`. */
 const LABEL =
@@ -68,7 +70,7 @@ interface Keys {
 
 export function toUnitKeys(unit: NamedUnit): Keys {
   const staircase = toNumberKey(toKey(unit.staircase ?? ""));
-  const [head = "", ...tail] = unit.name.split("/").map(toKey);
+  const [head = "", ...tail] = unit.name.split("/").map(toKey).map(dropDecimals);
   const namedPlace = tail.length > 0 ? [toNumberKey(head), ...tail].join("/") : "";
   const hasPrefix = staircase !== "" && namedPlace.startsWith(`${staircase}/`);
   const number = hasPrefix
@@ -176,7 +178,7 @@ export class UnitMatcher<U extends NamedUnit> {
     const hasOtherPrefix = firstWord === staircase && /^\d/.test(secondWord) && isUnique;
     return !name || !staircase || hasPrefix || hasOtherPrefix
       ? row.name
-      : `${row.staircase}/${row.name}`;
+      : `${dropDecimals(row.staircase ?? "")}/${row.name}`;
   }
 
   #matchWithoutStaircase(
