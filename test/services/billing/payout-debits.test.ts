@@ -1,8 +1,12 @@
-/** Tests that the debits for a payout run are recognised. */
+/** Tests how a payout run is booked, and that its debits are recognised. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { addDays } from "../../../services/billing/documents/basics/days.ts";
-import { payoutRuns } from "../../../services/billing/sources/payouts/repository.ts";
+import {
+  earnings,
+  payoutAccounts,
+  payoutRuns,
+} from "../../../services/billing/sources/payouts/repository.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 
 const billing = await setUpBilling();
@@ -61,4 +65,53 @@ it("a payout's debit waits if it comes 17 days later, and can be linked with the
   expect(await balances()).toEqual({ bank: -150, outgoing: 150 });
   await asManager("billing.releaseTransfer", { id });
   expect(await balances()).toEqual({ bank: -9_150, unallocated: 9_150 });
+});
+
+it("a payout run gives each job its own entry, with the same commands for any number of jobs and providers", async () => {
+  const { db } = billing;
+  async function payOut(providerCount, jobCount) {
+    const { id: buildingId, asManager, balances } = await billing.openHouse();
+    const userIds = Array.from({ length: providerCount }, () => newId());
+    const iban = "DE02120300000000202051";
+    await payoutAccounts(db).insertMany(
+      userIds.map((_id) => ({ _id, holder: "Pat", iban })),
+    );
+    const now = billing.clock();
+    await earnings(db).insertMany(
+      Array.from({ length: jobCount }, (_, index) => ({
+        _id: newId(),
+        quoteId: newId(),
+        paymentId: newId(),
+        providerId: userIds[index % providerCount],
+        providerUserId: userIds[index % providerCount],
+        buildingId,
+        currency: "EUR",
+        amount: 1_000,
+        commission: 100,
+        status: "payable",
+        dueAt: now,
+        createdAt: now,
+        updatedAt: now,
+      })),
+    );
+    await db.command({ profile: 2 });
+    await asManager("billing.createPayoutRun", { id: buildingId }).finally(() =>
+      db.command({ profile: 0 }),
+    );
+    // Leaves out background work, and the balances, whose one bulk write the profiler records by statement.
+    const filter = {
+      ns: /\.(earnings|payments|payout_accounts|postings|invoices|transfers|settings|period_gates)$/,
+    };
+    const commands = await db.collection("system.profile").countDocuments(filter);
+    await db.dropCollection("system.profile");
+    expect(await balances()).toEqual({ bank: -900 * jobCount, payable: 900 * jobCount });
+    expect(
+      await db.collection("postings").distinct("cause", { buildingId }),
+    ).toHaveLength(jobCount);
+    expect(await billing.published("payout.created", { buildingId })).toHaveLength(
+      providerCount,
+    );
+    return commands;
+  }
+  expect(await payOut(3, 30)).toBe(await payOut(1, 1));
 });

@@ -6,7 +6,7 @@ import type { ParamsOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { KeyedQueue } from "#shared/flow/keyed-queue";
 import { bank, payable } from "../../../books/ledger/accounts.ts";
-import { credit, debit, postEntry } from "../../../books/ledger/postings.ts";
+import { credit, debit, postEntries } from "../../../books/ledger/postings.ts";
 import { publishCorrection } from "../../../documents/basics/audit.ts";
 import { findSettings } from "../../../documents/invoices/repository.ts";
 import { toSeller } from "../../../documents/invoices/settings.ts";
@@ -21,7 +21,7 @@ import {
 } from "../errors.ts";
 import { computeNetEarning, type EarningDoc, viewEarning } from "../model.ts";
 import { earnings, payoutRuns } from "../repository.ts";
-import { newPayoutRun, type Payout, type PayoutRunDoc, viewPayoutRun } from "../run.ts";
+import { newPayoutRun, type PayoutRunDoc, viewPayoutRun } from "../run.ts";
 import { buildTransferJob } from "../send-transfer.ts";
 import {
   findPayableByBank,
@@ -109,8 +109,7 @@ async function executePayoutRun(
     transferEarnings,
   );
   await payoutRuns(tx).insertOne(payoutRun);
-  for (const payout of payoutRun.payouts)
-    await bookBankPayout(tx, payoutRun, payout, dueEarnings);
+  await bookBankPayouts(tx, payoutRun, dueEarnings);
   const transfers = await scheduleTransfers(tx, payoutRun, byTransfer);
   publishCorrection(tx, "providers_paid", payoutRun, {
     amount: payoutRun.amount + (payoutRun.transferred ?? 0),
@@ -157,42 +156,53 @@ async function scheduleTransfers(
 }
 
 /**
- * Records the bank payout to one service provider, and publishes `payout.created`. Each job gets its own ledger entry,
- * so that its money can be traced.
+ * Records the run's bank payouts, and publishes `payout.created` for each. Each job gets its own ledger entry, so that
+ * its money can be traced.
  */
-async function bookBankPayout(
+async function bookBankPayouts(
   tx: Tx<"billing">,
-  payoutRun: PayoutRunDoc,
-  payout: Payout,
+  { _id: runId, buildingId, currency, payouts }: PayoutRunDoc,
   dueEarnings: readonly EarningDoc[],
 ): Promise<void> {
-  const { _id: runId, buildingId, currency } = payoutRun;
-  const { providerId, providerUserId: userId, amount, jobIds, isByHand } = payout;
-  const paidFields = { status: "paid_out" as const, runId, updatedAt: tx.now };
-  await earnings(tx).updateMany({ _id: { $in: jobIds } }, { $set: paidFields });
-  for (const earning of dueEarnings.filter(({ _id }) => jobIds.includes(_id))) {
-    const lines = [
-      debit(payable(providerId), computeNetEarning(earning)),
-      credit(bank(buildingId), computeNetEarning(earning)),
-    ];
-    const subject = { type: "quote" as const, id: earning.quoteId };
-    await postEntry(tx, {
-      cause: `payout/${earning._id}`,
-      lines,
-      currency,
-      buildingId,
-      subject,
-    });
-  }
-  const payload = {
-    runId,
+  if (payouts.length === 0) return;
+  const earningsById = new Map(dueEarnings.map((earning) => [earning._id, earning]));
+  const paidIds = payouts.flatMap(({ jobIds }) => jobIds);
+  await earnings(tx).updateMany(
+    { _id: { $in: paidIds } },
+    { $set: { status: "paid_out", runId, updatedAt: tx.now } },
+  );
+  await postEntries(
+    tx,
+    paidIds
+      .flatMap((id) => earningsById.get(id) ?? [])
+      .map((earning) => ({
+        cause: `payout/${earning._id}`,
+        lines: [
+          debit(payable(earning.providerId), computeNetEarning(earning)),
+          credit(bank(buildingId), computeNetEarning(earning)),
+        ],
+        currency,
+        buildingId,
+        subject: { type: "quote", id: earning.quoteId },
+      })),
+  );
+  for (const {
     providerId,
-    userId,
-    buildingId,
+    providerUserId: userId,
     amount,
-    currency,
-    jobs: jobIds.length,
-    ...(isByHand && { isByHand }),
-  };
-  tx.publish("payout.created", payload, { aggregateId: runId });
+    jobIds,
+    isByHand,
+  } of payouts) {
+    const payload = {
+      runId,
+      providerId,
+      userId,
+      buildingId,
+      amount,
+      currency,
+      jobs: jobIds.length,
+      ...(isByHand && { isByHand }),
+    };
+    tx.publish("payout.created", payload, { aggregateId: runId });
+  }
 }
