@@ -8,6 +8,7 @@ import { choosePostingDays, toLocalDay } from "../books/ledger/calendar.ts";
 import { loadCaptions } from "../books/ledger/captions.ts";
 import { readCalendar } from "../books/ledger/periods.ts";
 import { type PostingDoc, postings } from "../books/ledger/postings.ts";
+import { readSettings } from "../documents/invoices/repository.ts";
 
 const INCOMPLETE = { day: { $exists: false } };
 
@@ -27,6 +28,7 @@ async function backfillBatch(db: Db, oldPostings: readonly PostingDoc[]): Promis
     const buildCaption = await loadCaptions(
       { db },
       buildingId,
+      await readSettings(db, buildingId),
       buildingPostings.map(toCaptionSource),
     );
     await postings(db).bulkWrite(

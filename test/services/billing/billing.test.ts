@@ -6,6 +6,10 @@ import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { buildWorkSlot } from "#harness/market";
 import { allocateNumbers } from "../../../services/billing/documents/invoices/number.ts";
+import {
+  findSettings,
+  updateSettings,
+} from "../../../services/billing/documents/invoices/repository.ts";
 import { newActor } from "../../support/services/actors.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
 
@@ -19,6 +23,22 @@ it("issuing an invoice posts it to the ledger and publishes invoice.created", as
   expect(
     await billing.published("invoice.created", { buildingId: house.id }),
   ).toMatchObject([{ invoiceId: invoice.id, number: invoice.number }]);
+});
+
+it("a transaction reads the settings once, but sees its own change, and a retry sees another's", async () => {
+  const { id } = await billing.openHouse();
+  const seen = [];
+  await billing.broker.backbone.store("billing", {}).inTransaction(async (tx) => {
+    const settings = await findSettings(tx, id);
+    expect(await findSettings(tx, id)).toBe(settings);
+    if (seen.push(settings.paymentDays) === 1)
+      await billing.db
+        .collection("settings")
+        .updateOne({ _id: id }, { $set: { paymentDays: 20 } });
+    await updateSettings(tx, id, { $inc: { paymentDays: 1 } });
+    expect((await findSettings(tx, id)).paymentDays).toBe(21);
+  });
+  expect(new Set(seen)).toEqual(new Set([14, 20]));
 });
 
 it("an invoice number from a failed transaction is reused for the next invoice", async () => {

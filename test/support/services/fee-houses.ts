@@ -51,16 +51,19 @@ export async function setUpBillingWithResidency() {
     billing.answers[`residency.${name}`] = (params) =>
       residency.broker.call(`residency.${name}`, params);
 
-  const counts = new Map();
+  let forwardedCount = 0;
   /** Returns a function that calls residency as `actor`, and then delivers the resulting events to billing. */
   const callResidencyAs = (actor) => async (action, params) => {
     const answer = await residency.as(actor)(`residency.${action}`, params);
-    for (const type of FORWARDED_EVENTS) {
-      const payloads = await residency.published(type);
-      for (const payload of payloads.slice(counts.get(type)))
-        await billing.deliver(type, payload);
-      counts.set(type, payloads.length);
-    }
+    const rows = await residency.db
+      .collection("outbox")
+      .find({ eventType: { $in: FORWARDED_EVENTS } })
+      .sort({ arrived: 1, _id: 1 })
+      .skip(forwardedCount)
+      .toArray();
+    forwardedCount += rows.length;
+    for (const { eventType, body } of rows)
+      await billing.deliver(eventType, JSON.parse(body).payload);
     return answer;
   };
   const admin = newActor("admin");

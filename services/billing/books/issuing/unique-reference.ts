@@ -4,6 +4,7 @@
  */
 import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
+import { readOnce } from "../../documents/basics/read-once.ts";
 import type { InvoiceDoc } from "../../documents/invoices/model.ts";
 import { numberToReference } from "../../documents/invoices/number.ts";
 import { invoices } from "../../documents/invoices/repository.ts";
@@ -49,7 +50,9 @@ export async function withUniqueReferences(
 ): Promise<InvoiceDoc[]> {
   const plainReferences = issuedInvoices.flatMap(({ reference }) => reference ?? []);
   if (plainReferences.length === 0) return [...issuedInvoices];
-  const position = await loadOrAssignPrefixPosition(tx, settings);
+  const position = await readOnce(tx, `prefix/${settings._id}/${settings.prefix}`, () =>
+    loadOrAssignPrefixPosition(tx, settings),
+  );
   const conflictingInvoices =
     position > 1
       ? issuedInvoices

@@ -9,7 +9,8 @@ import { excerpt } from "#backbone/basics";
 import { messages } from "#shared/messages";
 import { transfers } from "../../documents/bank-files/repository.ts";
 import type { InvoiceDoc } from "../../documents/invoices/model.ts";
-import { billingSettings, invoices } from "../../documents/invoices/repository.ts";
+import { invoices } from "../../documents/invoices/repository.ts";
+import type { SettingsDoc } from "../../documents/invoices/settings.ts";
 import type { Line } from "./accounts.ts";
 import { parseCause } from "./cause.ts";
 import { findLabel } from "./labels.ts";
@@ -81,6 +82,7 @@ function extractFlatName(invoice: InvoiceDoc | undefined, houseAddress: string):
 export async function loadCaptions(
   readContext: ReadContext,
   buildingId: string,
+  settings: SettingsDoc | null,
   entries: readonly CaptionSource[],
 ): Promise<(entry: CaptionSource) => Caption> {
   const { db, session } = readContext;
@@ -124,12 +126,6 @@ export async function loadCaptions(
     buildingId,
     listPayers(entriesWithoutFlat),
   );
-  const settings =
-    flatInvoices.size > 0 ||
-    entriesWithoutFlat.length < entries.length ||
-    entries.some(({ cause }) => findLabel(cause))
-      ? await billingSettings(db).findOne({ _id: buildingId }, options)
-      : null;
 
   return (entry) => {
     const document = findDocument(entry);

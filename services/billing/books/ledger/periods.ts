@@ -1,15 +1,16 @@
 /**
  * Stores the closed accounting periods. Reading the last closed day can't prevent a posting into a period that is
- * closed concurrently, because a transaction reads a snapshot. So every posting writes one of the building's lock
- * documents, and a close writes all of them, which makes one of the two transactions conflict and retry. There are
- * several lock documents, so that postings seldom conflict with each other.
+ * closed concurrently, because a transaction reads a snapshot. So a transaction that posts writes one of the
+ * building's lock documents, and a close writes all of them, which makes one of the two transactions conflict and
+ * retry. There are several lock documents, so that postings seldom conflict with each other.
  */
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import type { ResourceDoc } from "#shared/fields";
 import { declareCollection } from "#shared/mongo/collection";
-import { billingSettings, readSettings } from "../../documents/invoices/repository.ts";
+import { forgetReads, readOnce } from "../../documents/basics/read-once.ts";
+import { loadSettings, readSettings } from "../../documents/invoices/repository.ts";
 import type { SettingsDoc } from "../../documents/invoices/settings.ts";
 import { SLOT_COUNT } from "./balances.ts";
 import type { Calendar } from "./calendar.ts";
@@ -33,8 +34,8 @@ interface PeriodLockDoc {
   _id: string;
   closedUntil?: string;
   /**
-   * A counter whose value doesn't matter. Each ledger posting increments it, to cause a write conflict with a
-   * transaction that is closing a period at the same time.
+   * A counter whose value doesn't matter. A transaction that posts increments it, to cause a write conflict with
+   * one that is closing a period at the same time.
    */
   passes: number;
 }
@@ -66,13 +67,14 @@ export async function lockCalendar(
   buildingId: string,
   slot: number,
 ): Promise<Calendar> {
-  const lock = await periodLocks(tx).findOneAndUpdate(
-    { _id: `${buildingId}/${slot}` },
-    { $inc: { passes: 1 } },
-    { upsert: true },
+  const lock = await readOnce(tx, `calendar/${buildingId}`, () =>
+    periodLocks(tx).findOneAndUpdate(
+      { _id: `${buildingId}/${slot}` },
+      { $inc: { passes: 1 } },
+      { upsert: true },
+    ),
   );
-  const settings = await billingSettings(tx).findOne({ _id: buildingId });
-  return buildCalendar(settings, lock);
+  return buildCalendar(await loadSettings(tx, buildingId), lock);
 }
 
 export const readCalendar = async (db: Db, buildingId: string): Promise<Calendar> =>
@@ -82,6 +84,7 @@ export const readCalendar = async (db: Db, buildingId: string): Promise<Calendar
   );
 
 export async function savePeriod(tx: Tx<"billing">, period: PeriodDoc): Promise<void> {
+  forgetReads(tx);
   await periodLocks(tx).bulkWrite(
     Array.from({ length: SLOT_COUNT }, (_, slot) => ({
       updateOne: {

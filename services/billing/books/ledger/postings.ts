@@ -10,6 +10,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { declareCollection } from "#shared/mongo/collection";
 import type { PaymentSubject } from "../../documents/card-payments/model.ts";
+import { loadSettings } from "../../documents/invoices/repository.ts";
 import type { Account, Line } from "./accounts.ts";
 import { addToBalances, ensureBalanceIndexes, pickSlot } from "./balances.ts";
 import { choosePostingDays, type PostingDays } from "./calendar.ts";
@@ -39,10 +40,7 @@ export interface PostingDoc extends PostingDays, Caption {
   buildingId: string;
   /** The time at which the posting was written. */
   at: Date;
-  /**
-   * Set if the stored daily balances count this posting under another date than `day`. That happens for postings of
-   * earlier releases, which used UTC dates instead of the building's time zone.
-   */
+  /** The migration `completePostings` sets it if the daily balances count this posting under another date than `day`. */
   countedOn?: string;
   /** The idempotency key, which names the business event: `payment.succeeded/{id}`. */
   cause: string;
@@ -168,6 +166,7 @@ export async function postEntries(
     const buildCaption = await loadCaptions(
       tx,
       buildingId,
+      await loadSettings(tx, buildingId),
       buildingEntries.map(({ entry }) => entry),
     );
     const datedEntries = buildingEntries.map((prepared) => ({

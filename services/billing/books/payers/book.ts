@@ -23,14 +23,20 @@ import { type AllocationDoc, getNetAmount, type ItemDoc } from "./item.ts";
 export class DocumentCache<D extends { _id: string }> {
   readonly #docs = new Map<string, D>();
   readonly #changedIds = new Set<string>();
+  readonly #newIds = new Set<string>();
 
   load(docs: readonly D[]): void {
     for (const doc of docs) if (!this.#docs.has(doc._id)) this.#docs.set(doc._id, doc);
   }
   put(doc: D): D {
+    if (!this.#docs.has(doc._id)) this.#newIds.add(doc._id);
     this.#docs.set(doc._id, doc);
     this.#changedIds.add(doc._id);
     return doc;
+  }
+  /** Returns whether the document was put here without having been loaded. */
+  isNew(id: string): boolean {
+    return this.#newIds.has(id);
   }
   find(id: string): D | undefined {
     return this.#docs.get(id);

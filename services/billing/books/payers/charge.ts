@@ -14,7 +14,7 @@ import { scheduleAccountRechecks } from "./revision-timer.ts";
 
 /**
  * Records the advance payment for a booking on the payer's account, and allocates it to the booking's new invoice. It
- * is recorded only now, so that the money could not pay other debts before the invoice existed.
+ * is recorded only now, so that the money can't pay other debts while it has no invoice.
  */
 function addPrepayment(
   accountBook: AccountBook,
@@ -42,9 +42,12 @@ export async function chargeAccounts(
   const accountIds = await resolveAccountIds(tx, accountBook, buildingInvoices);
   const isOwed = (invoice: InvoiceDoc): boolean =>
     invoice.kind === "invoice" && !getSourcePaymentId(invoice);
+  // An account that has just been opened has no balance, fees or write-offs to look up.
+  const isStored = (accountId: string): boolean => !accountBook.accounts.isNew(accountId);
   const $in = buildingInvoices
     .filter(isOwed)
-    .flatMap(({ _id }) => accountIds.get(_id) ?? []);
+    .flatMap(({ _id }) => accountIds.get(_id) ?? [])
+    .filter(isStored);
   const accountTotals =
     $in.length > 0 ? await loadAccountTotals(tx, { accountId: { $in } }) : [];
   const balances = new Map(
@@ -93,7 +96,7 @@ export async function chargeAccounts(
   const day = toLocalDay(tx.now, timeZone);
   await scheduleAccountRechecks(
     tx,
-    [...accountIds.values()].map((accountId) => ({ accountId, day })),
+    [...accountIds.values()].filter(isStored).map((accountId) => ({ accountId, day })),
   );
   return issuedInvoices.map((invoice) => ({
     ...(accountBook.invoices.find(invoice._id) ?? invoice),

@@ -1,8 +1,9 @@
-import type { Db, Filter } from "mongodb";
+import type { Db, Filter, UpdateFilter } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
+import { forgetReads, readOnce } from "../basics/read-once.ts";
 import { ensureFileIndexes } from "./files.ts";
 import { canSee, type InvoiceDoc } from "./model.ts";
 import { REMINDER_FEE_FILTER } from "./reminder-fee.ts";
@@ -151,6 +152,24 @@ export async function findManagedInvoice(
   return invoice;
 }
 
+export const loadSettings = (
+  tx: Pick<Tx<"billing">, "collection">,
+  buildingId: string,
+): Promise<SettingsDoc | null> =>
+  readOnce(tx, `settings/${buildingId}`, () =>
+    billingSettings(tx).findOne({ _id: buildingId }),
+  );
+
+export async function updateSettings(
+  tx: Tx<"billing">,
+  buildingId: string,
+  update: UpdateFilter<SettingsDoc>,
+  options?: { upsert: true },
+): Promise<void> {
+  forgetReads(tx);
+  await billingSettings(tx).updateOne({ _id: buildingId }, update, options);
+}
+
 /**
  * Loads a building's billing settings inside a transaction.
  * @throws NotFoundError if the building has none
@@ -159,7 +178,7 @@ export async function findSettings(
   tx: Tx<"billing">,
   buildingId: string,
 ): Promise<SettingsDoc> {
-  const settings = await billingSettings(tx).findOne({ _id: buildingId });
+  const settings = await loadSettings(tx, buildingId);
   if (!settings) throw new NotFoundError("The building");
   return settings;
 }

@@ -20,11 +20,8 @@ import {
 } from "../../documents/card-payments/model.ts";
 import type { InvoiceDoc } from "../../documents/invoices/model.ts";
 import { invoiceWords } from "../../documents/invoices/pdf/words.ts";
-import { billingSettings, invoices } from "../../documents/invoices/repository.ts";
+import { invoices, loadSettings } from "../../documents/invoices/repository.ts";
 import { buildNameAccountJob } from "./name-account.ts";
-
-const loadSettings = (tx: Tx<"billing">, { buildingId }: PaymentDoc) =>
-  billingSettings(tx).findOne({ _id: buildingId });
 
 export const findPaymentInvoice = (tx: Tx<"billing">, { _id, subject }: PaymentDoc) =>
   invoices(tx).findOne(
@@ -63,7 +60,7 @@ export async function recordCardReceipt(
       })
     : [];
   const accountId = payerAccount?._id ?? invoiceAccountId;
-  const timeZone = (await loadSettings(tx, payment))?.house.timeZone ?? "UTC";
+  const timeZone = (await loadSettings(tx, payment.buildingId))?.house.timeZone ?? "UTC";
   const day = toLocalDay(paidAt ?? tx.now, timeZone);
   const fields = { buildingId, accountId, currency, amount, day };
   accountBook.add(
@@ -136,7 +133,7 @@ export async function addReturnDebt(
 ): Promise<void> {
   if (amount <= 0) return;
   const { _id: paymentId, payerId, account: ledger, buildingId, currency } = payment;
-  const settings = await loadSettings(tx, payment);
+  const settings = await loadSettings(tx, payment.buildingId);
   const placeholder = invoiceWords(settings?.language ?? "en").formerResident;
   const { name = placeholder, address = "" } =
     (await findPaymentInvoice(tx, payment))?.buyer ?? {};

@@ -7,7 +7,7 @@ import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { LoadContext } from "../../documents/invoices/load-settings.ts";
-import { billingSettings } from "../../documents/invoices/repository.ts";
+import { loadSettings } from "../../documents/invoices/repository.ts";
 import {
   dayAfter,
   dayToPeriod,
@@ -137,7 +137,7 @@ async function applyOutcome(
   const { planId, period, isTold: wasNotified } = data;
   const { name, buildingId, automatic, interval } = plan;
   const eventFields = { planId, name, buildingId, period };
-  const settings = await billingSettings(tx).findOne({ _id: buildingId });
+  const settings = await loadSettings(tx, buildingId);
   // Prefers the building's current time zone, because it may have been corrected since the job was scheduled.
   const timeZone = settings?.house.timeZone ?? data.timeZone;
   const nextPeriodStart = getNextPeriodStart(

@@ -48,7 +48,7 @@ export async function beginIssuing(tx: Tx<"billing">, run: RunDoc): Promise<RunD
 
 /**
  * Issues the next batch of a run's drafts.
- * @returns false if no draft was left
+ * @returns whether more drafts may be left
  */
 export async function issueBatch(
   tx: Tx<"billing">,
@@ -61,7 +61,7 @@ export async function issueBatch(
   const settings = await findSettings(tx, buildingId);
   for (const [kind, draftsOfKind] of Map.groupBy(drafts, (draft) => draft.kind))
     await issueAll(tx, { settings, kind, drafts: draftsOfKind });
-  return true;
+  return drafts.length === BATCH_SIZE;
 }
 
 export const issueRun = defineRunJob({

@@ -43,7 +43,7 @@ interface RunJobDefinition {
    */
   activeStatus: RunDoc["status"];
   finalStatus: RunDoc["status"];
-  /** Processes the next batch, and returns false if nothing was left to do. */
+  /** Processes the next batch, and returns whether it was full, so that more may be left. */
   doBatch(tx: Tx<"billing">, run: RunDoc): Promise<boolean>;
 }
 

@@ -80,6 +80,6 @@ export const creditRun = defineRunJob({
       .find({ runId, ...CREDITABLE }, { limit: BATCH_SIZE })
       .toArray();
     await issueCredits(tx, issuedInvoices, { reason, isMistake: true });
-    return issuedInvoices.length > 0;
+    return issuedInvoices.length === BATCH_SIZE;
   },
 });

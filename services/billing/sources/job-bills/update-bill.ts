@@ -2,7 +2,7 @@ import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { toLocalDay } from "../../books/ledger/calendar.ts";
 import { postEntry } from "../../books/ledger/postings.ts";
-import { billingSettings } from "../../documents/invoices/repository.ts";
+import { loadSettings } from "../../documents/invoices/repository.ts";
 import { buildMatchBillsJob } from "./debits.ts";
 import { applyJobEventToBill, buildCostEntry, buildDiscountEntry } from "./model.ts";
 import { jobBills, saveBill } from "./repository.ts";
@@ -18,7 +18,7 @@ export async function updateJobBill(
 ): Promise<void> {
   const { jobId, buildingId, version } = jobEvent;
   const before = await jobBills(tx).findOne({ _id: jobId });
-  const settings = await billingSettings(tx).findOne({ _id: buildingId });
+  const settings = await loadSettings(tx, buildingId);
   const today = toLocalDay(tx.now, settings?.house.timeZone ?? "UTC");
   const bill = applyJobEventToBill(before, jobEvent, tx.now, today);
   if (!bill) return;

@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { toIbanEndings } from "../../basics/iban.ts";
 import { loadOrCreateSettings } from "../load-settings.ts";
 import { scheduleReminders } from "../reminder-timer.ts";
-import { billingSettings, checkManages, findSettings, invoices } from "../repository.ts";
+import { checkManages, findSettings, invoices, updateSettings } from "../repository.ts";
 import { changeSettings, viewSettings } from "../settings.ts";
 
 export const getBillingSettings = implement(
@@ -33,7 +33,7 @@ export const updateBillingSettings = implement(
         issuedInvoice !== null,
         now,
       );
-      await billingSettings(tx).updateOne({ _id: id }, { $set: updatedSettings });
+      await updateSettings(tx, id, { $set: updatedSettings });
       if (updatedSettings.iban !== settings.iban)
         tx.publish(
           "bank_account.changed",

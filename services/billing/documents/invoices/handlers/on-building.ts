@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { billingSettings } from "../repository.ts";
+import { updateSettings } from "../repository.ts";
 import { newSettings } from "../settings.ts";
 
 export const onBuilding = {
@@ -11,17 +11,12 @@ export const onBuilding = {
       { name, address, timeZone },
       tx.now,
     );
-    await billingSettings(tx).updateOne(
-      { _id },
-      { $setOnInsert: fields },
-      { upsert: true },
-    );
+    await updateSettings(tx, _id, { $setOnInsert: fields }, { upsert: true });
   },
   "building.updated": async ({ payload }, tx) => {
     const { buildingId, name, address, timeZone } = payload;
-    await billingSettings(tx).updateOne(
-      { _id: buildingId },
-      { $set: { house: { name, address, timeZone } } },
-    );
+    await updateSettings(tx, buildingId, {
+      $set: { house: { name, address, timeZone } },
+    });
   },
 } satisfies HandlersOf<"billing">;

@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { billingSettings } from "../../../documents/invoices/repository.ts";
+import { loadSettings } from "../../../documents/invoices/repository.ts";
 import { toSeller } from "../../../documents/invoices/settings.ts";
 import { loadDueEarnings, loadTransferFailures } from "../../payouts/due.ts";
 import { type EarningDoc, viewEarning } from "../../payouts/model.ts";
@@ -25,7 +25,7 @@ export const previewPayoutRun = implement(
   ({ params: { id }, actor, store }) => {
     if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
     return store.inTransaction(async (tx) => {
-      const settings = await billingSettings(tx).findOne({ _id: id });
+      const settings = await loadSettings(tx, id);
       const buildingIban = settings && toSeller(settings).iban;
       const items = await listDueJobs(tx, id, buildingIban);
       const hasSepaFile = items.some(
