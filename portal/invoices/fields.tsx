@@ -83,6 +83,4 @@ export const readMoneyFields = (
   day: text("day"),
   note: optional("note"),
   separate: has("separate") || undefined,
-  // A node of release 1.9.0 looks for the same receipt only with this flag.
-  checkRecorded: true,
 });

@@ -35,8 +35,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
   const statements = useApi("/buildings/{id}/statements", { path });
   const links = useApi("/buildings/{id}/payer-links", { path }).data?.items ?? [];
   const corrections =
-    useApi("/buildings/{id}/fee-corrections", { path, query: { askAllNotes: true } }).data
-      ?.corrections ?? [];
+    useApi("/buildings/{id}/fee-corrections", { path }).data?.corrections ?? [];
   const missingSettings = (["ownerName", "country", "iban", "currency"] as const).filter(
     (name) => !settings[name],
   );

@@ -8,8 +8,18 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "A compensated dead letter is replayed only with `force`": [],
   "An action that a handler or a transaction calls may not write": [],
   "The library rejects more silent mistakes": ["peer amqplib: it was removed"],
-  "Three options without effect are gone": [
+  "Options without effect are gone": [
     `type BackboneOptions: Type '"defaults"' is not assignable to type 'keyof BackboneOptions'.`,
+    "route GET /api/v1/buildings/{id}/fee-corrections: takes /query askAllNotes: it was removed",
+    "route POST /api/v1/buildings/{id}/fee-corrections: takes /body/application/json/askAllNotes: it was removed",
+    "route POST /api/v1/invoices/{id}/receipts: takes /body/application/json/checkRecorded: it was removed",
+    "route POST /api/v1/payer-accounts/{id}/receipts: takes /body/application/json/checkRecorded: it was removed",
+    "route POST /api/v1/payer-accounts/{id}/repayments: takes /body/application/json/checkRecorded: it was removed",
+    "action billing.listFeeCorrections: takes /askAllNotes: it was removed",
+    "action billing.correctFees: takes /askAllNotes: it was removed",
+    "action billing.createReceipt: takes /checkRecorded: it was removed",
+    "action billing.createAccountReceipt: takes /checkRecorded: it was removed",
+    "action billing.createRepayment: takes /checkRecorded: it was removed",
   ],
   "An import asks about a row that may be an erased stay or in another staircase": [
     "route POST /api/v1/buildings/{id}/import: takes /query answers",

@@ -23,13 +23,20 @@ import { onSaga } from "./features/ops/on-saga.ts";
 import { sampleBilling } from "./features/ops/sample.ts";
 import { onUserDeleted } from "./features/personal-data/on-user-deleted.ts";
 import { chargeReminder } from "./features/reminders/charge-fee.ts";
-import { legacyRemindersJob, remindersJob } from "./features/reminders/send.ts";
+import { remindersJob } from "./features/reminders/send.ts";
 import { reviseAccount } from "./features/revisions/job.ts";
 import { completePostings } from "./migrations/complete-postings.ts";
+import { completeReminderFees } from "./migrations/complete-reminder-fees.ts";
+import {
+  mergeReminderTimers,
+  postponeOverdueTimers,
+} from "./migrations/convert-timers.ts";
+import { dropStaleHistories } from "./migrations/drop-stale-histories.ts";
 import {
   holdDisputedBills,
   scheduleDisputeCheck,
 } from "./migrations/hold-disputed-bills.ts";
+import { nameTransferFormats } from "./migrations/name-transfer-formats.ts";
 import { noteOverpaidBills } from "./migrations/note-overpaid-bills.ts";
 import { noteOverpaidEarnings } from "./migrations/note-overpaid-earnings.ts";
 import { openAccounts } from "./migrations/open-accounts.ts";
@@ -101,6 +108,11 @@ export default domain(billing, {
     noteOverpaidEarnings,
     noteOverpaidBills,
     scheduleDisputeCheck,
+    mergeReminderTimers,
+    postponeOverdueTimers,
+    completeReminderFees,
+    nameTransferFormats,
+    dropStaleHistories,
   ],
   deps: createDeps,
   pools: () => [{ concurrency: 8, lanes: { [PROVIDER_LANE]: 1 } }],
@@ -113,7 +125,7 @@ export default domain(billing, {
       nameAccountJob,
     ],
     ...[pollAccountJob, readBalanceJob, bookPayoutJob, findPayoutJob, sendTransferJob],
-    ...[markOverdueJob, remindersJob, legacyRemindersJob, chargeReminder, reviseAccount],
+    ...[markOverdueJob, remindersJob, chargeReminder, reviseAccount],
     ...[issueRun, creditRun, automaticChargeJob, checkRuns],
     ...[matchStatement, finishWithdrawal, matchBillsJob, joinAccount, retryRequestJob],
     ...[addEarlierBuildings, checkPaymentsJob, refundDueJob, holdDisputedBills],

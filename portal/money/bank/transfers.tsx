@@ -102,10 +102,7 @@ function TransferList(): VNode {
   );
 }
 
-/**
- * Lists the transfers that an earlier release may have booked in the wrong building, where several buildings share a
- * bank account.
- */
+/** Lists the transfers that may be booked in the wrong building, where several buildings share a bank account. */
 function DoubtfulTransfers({
   buildingIds,
   hasDoubtful,

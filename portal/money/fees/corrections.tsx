@@ -106,7 +106,7 @@ export function Corrections({
   const path = { id: useBuilding().id };
   const correctionsQuery = useApi("/buildings/{id}/fee-corrections", {
     path,
-    query: { runId, askAllNotes: true },
+    query: { runId },
   });
   const formatCharge = ({ name, from, to, amount }: Charge): string =>
     [name, `${formatDay(from)} – ${formatDay(to)}`, formatMoney(amount, currency)]

@@ -24,12 +24,11 @@ export function toNoteAnswers(
   corrections: readonly Correction[],
   currency: string,
   getAnswer: (id: string) => string | undefined,
-): { discounts: string[]; askAllNotes: true } {
+): { discounts: string[] } {
   const discounts = corrections.flatMap(({ notes = [] }) =>
     notes.map(({ id }) => `${id}:${toMinorUnits(getAnswer(id) ?? "0", currency)}`),
   );
-  // A node of release 1.9.0 asks about every credit note only with `askAllNotes`.
-  return { discounts, askAllNotes: true };
+  return { discounts };
 }
 
 export function CreditNoteQuestions(props: {

@@ -4,6 +4,7 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { nameTransferFormats } from "../../../services/billing/migrations/name-transfer-formats.ts";
 import {
   ANN,
   account,
@@ -139,7 +140,8 @@ describe("bank statement import", () => {
     const first = await send(message(53, [entry(8, { day, text, iban: ANN })]));
     await db
       .collection("transfers")
-      .updateMany({ buildingId }, { $unset: { message: "", booking: "" } });
+      .updateMany({ buildingId }, { $unset: { form: "", message: "", booking: "" } });
+    await billing.upgrade(nameTransferFormats);
     await db
       .collection("statements")
       .updateOne({ sha256: first.sha256 }, { $unset: { reading: "" } });

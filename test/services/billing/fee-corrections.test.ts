@@ -224,11 +224,10 @@ describe("fee corrections with credit notes and write-offs", () => {
           recharges: [{ amount: 10_000 }],
         },
       ]);
-      for (const params of [{}, { askAllNotes: false }])
-        await expect(house.correct(params)).rejects.toMatchObject({
-          code: "NOTE_ANSWER_INVALID",
-          data: { conflicts: [{ id }] },
-        });
+      await expect(house.correct()).rejects.toMatchObject({
+        code: "NOTE_ANSWER_INVALID",
+        data: { conflicts: [{ id }] },
+      });
       expect(await house.invoices()).toMatchObject([{ id: house.invoiceId }]);
       await house.correct({ discounts: [`${id}:2000`] });
       expect(await house.balances()).toEqual(["Ann 8000"]);

@@ -1,6 +1,7 @@
 /** Tests house fees: plans, previews, runs and issuing, both manual and automatic. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { dropStaleHistories } from "../../../services/billing/migrations/drop-stale-histories.ts";
 import {
   dayAfter,
   getNextPeriodStart,
@@ -202,4 +203,25 @@ it("automatic fee plans are drafted or issued each month, and a plan that can't 
   expect(await listPlanEvents("charged")).toContain(`Lift ${month} false`);
   await travelTo(getNextPeriodStart("month", first));
   expect((await call("listRuns")).items).toHaveLength(6);
+});
+
+it("the upgrade removes a unit's history only if it doesn't end in the current value", async () => {
+  const history = {
+    first: null,
+    changes: [{ at: "2025-01-01T00:00:00.000Z", from: null, value: 40 }],
+  };
+  const unit = {
+    _id: "unit",
+    buildingId: "building",
+    share: 40,
+    area: 55,
+    holders: null,
+  };
+  const units = billing.db.collection("fee_units");
+  await units.insertOne({ ...unit, history: { share: history, area: history } });
+  await billing.upgrade(dropStaleHistories);
+  expect(await units.findOne({ _id: "unit" })).toEqual({
+    ...unit,
+    history: { share: history },
+  });
 });

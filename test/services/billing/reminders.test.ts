@@ -3,6 +3,11 @@ import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { addDays, toLocalDay } from "../../../services/billing/documents/basics/days.ts";
+import { completeReminderFees } from "../../../services/billing/migrations/complete-reminder-fees.ts";
+import {
+  mergeReminderTimers,
+  postponeOverdueTimers,
+} from "../../../services/billing/migrations/convert-timers.ts";
 import { textOfPdf } from "../../support/documents.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
@@ -14,6 +19,11 @@ const day = (days = 0) => addDays(today(), days);
 const advanceDays = (days) => billing.clock.advance(days * DAY_MS);
 const expectRejection = (call, code) => expect(call).rejects.toMatchObject({ code });
 const reason = "A mistake.";
+const jobs = billing.db.collection("jobs");
+const schedule = (...newJobs) =>
+  billing.broker.backbone
+    .store("billing", { actorId: "system:billing" })
+    .inTransaction((tx) => tx.schedule(...newJobs));
 
 /** Opens a building in which Ida has a user account, and an invoice of €250 that is due in four days. */
 async function openWithInvoice(settings = {}) {
@@ -222,23 +232,52 @@ it("an invoice that an earlier release made due at noon becomes overdue only at 
   await billing.db
     .collection("invoices")
     .updateOne({ _id: id }, { $set: { dueAt: noon } });
-  await billing.broker.backbone
-    .store("billing", { actorId: "system:billing" })
-    .inTransaction((tx) =>
-      tx.schedule({
-        kind: "invoices-due",
-        key: newId(),
-        data: { buildingId },
-        dueAt: noon,
-      }),
-    );
+  await jobs.deleteMany({ "data.buildingId": buildingId });
+  const key = `${buildingId}/${noon.getTime()}`;
+  await schedule({ kind: "invoices-due", key, data: { buildingId }, dueAt: noon });
+  await billing.upgrade(postponeOverdueTimers);
   await advanceDays((noon - billing.clock()) / DAY_MS + 0.1);
-  expect(await asManager("billing.getInvoice", { id })).toMatchObject({
-    status: "issued",
-    dueAt,
-  });
+  expect((await asManager("billing.getInvoice", { id })).status).toBe("issued");
   await advanceDays(0.5);
   expect((await asManager("billing.getInvoice", { id })).status).toBe("overdue");
+});
+
+it("an earlier release's reminder timers become one timer, which sends the reminder", async () => {
+  const { id: buildingId, invoice, end } = await openWithInvoice();
+  await advanceDays(6);
+  await jobs.deleteMany({ "data.buildingId": buildingId });
+  const dueAt = new Date(invoice.dueAt);
+  const timers = [7, 21].map((days, level) => ({
+    _id: `invoice-reminders/${buildingId}/${dueAt.getTime()}/${level}`,
+    kind: "invoice-reminders",
+    data: { buildingId, dueAt, level },
+    dueAt: new Date(dueAt.getTime() + days * DAY_MS),
+  }));
+  await jobs.insertMany(timers.toReversed());
+  await billing.upgrade(mergeReminderTimers);
+  expect(await jobs.find({ "data.buildingId": buildingId }).toArray()).toMatchObject([
+    { kind: "reminders-due", dueAt: timers[0].dueAt },
+  ]);
+  await advanceDays(7);
+  await end();
+  expect(await billing.published("invoice.overdue", { buildingId })).toMatchObject([
+    { level: 1 },
+  ]);
+});
+
+it("a reminder fee that an earlier release has left waiting is charged for its one invoice", async () => {
+  const { id: buildingId, invoice, end } = await openWithInvoice();
+  await end();
+  const data = { invoiceId: invoice.id, buildingId, level: 1, amount: 500 };
+  const dueAt = new Date(billing.clock().getTime() + DAY_MS);
+  await schedule({ kind: "reminder-fee", key: `${invoice.id}/1`, data, dueAt });
+  await billing.upgrade(completeReminderFees);
+  await advanceDays(1);
+  expect(
+    await billing.db
+      .collection("invoices")
+      .findOne({ source: `reminder/${invoice.id}/1` }),
+  ).toMatchObject({ total: 500, feeOf: { invoiceIds: [invoice.id] } });
 });
 
 it("the invoice list filters by flat, payer, number, dates and status, and shows only what the caller may see", async () => {
@@ -318,10 +357,12 @@ describe("reminder fees", () => {
     await invoices.updateOne({ _id: fee._id }, { $unset: { feeOf: "", source: "" } });
     await payByBank(paidOn);
     await invoices.updateOne({ _id: fee._id }, { $set: { source: fee.source } });
+    await billing.upgrade(completeReminderFees);
     await advanceDays(10);
     expect(await owed()).toBe(500);
     await charge(100);
     expect(await owed()).toBe(100);
+    expect(await invoices.findOne({ _id: fee._id })).not.toHaveProperty("isUnchecked");
   });
 
   it("the fee stays if only a part of the debt was paid before the reminder", async () => {
@@ -383,7 +424,7 @@ it("rejects recording a payment or repayment that looks like a duplicate", async
   await asManager("billing.createReceipt", { id: (await charge(100)).id, ...cash });
   await asManager("billing.createAccountReceipt", { id, ...cash, separate: true });
   await expectRejection(
-    asManager("billing.createReceipt", { id: invoice.id, ...cash, checkRecorded: false }),
+    asManager("billing.createReceipt", { id: invoice.id, ...cash }),
     "RECEIPT_RECORDED",
   );
   await asManager("billing.createAccountReceipt", { id, ...cash, amount: 99_000 });

@@ -8,8 +8,10 @@ import { newId } from "#backbone/basics";
 import { findDailyFaults } from "#harness/daily-books";
 import { findAccountFaults, loadLedgerAccounts } from "#harness/payer-accounts";
 import type { ParamsOf, ResultOf } from "#shared/contract";
+import type { DomainMigration } from "#shared/domain/parts";
 import schema from "../../../services/billing/billing.service.ts";
 import { camt, type Entry } from "../camt.ts";
+import { migrate } from "../fixtures/migrate.ts";
 import { newActor } from "./actors.ts";
 import { startAtNoon } from "./billing-days.ts";
 import { type ServiceOptions, setUpService } from "./service.ts";
@@ -167,5 +169,10 @@ export async function setUpBilling(options: ServiceOptions = {}) {
       },
     };
   }
-  return { ...billing, day, users, openHouse };
+  /** Runs a migration twice, as an upgrade does. */
+  async function upgrade(migration: DomainMigration<"billing">): Promise<void> {
+    for (let run = 0; run < 2; run++)
+      await migrate(billing.broker.backbone, "billing", migration);
+  }
+  return { ...billing, day, users, openHouse, upgrade };
 }

@@ -43,7 +43,6 @@ async function answerAllNotes(office: Office): Promise<void> {
   await office.post(`${office.building}/fee-corrections`, {
     invoiceIds: [invoiceId],
     discounts: [`${noteId}:2000`],
-    askAllNotes: true,
   });
   await office.quiet();
 }

@@ -4,7 +4,6 @@
  */
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
-import { WITHOUT_DEADLINE } from "#backbone/support";
 import { declareCollection } from "#shared/mongo/collection";
 import { type Line, toAccountGroup } from "./accounts.ts";
 
@@ -16,10 +15,7 @@ export const pickSlot = (entryId: string): number =>
   Number.parseInt(entryId.slice(-4), 16) % SLOT_COUNT;
 
 export interface BalanceDoc {
-  /**
-   * The id has the form `{building}/{account}/{currency}/{day}/{slot}`. A backfill or a repair puts `earlier` or
-   * `corrected` in place of the slot.
-   */
+  /** The id has the form `{building}/{account}/{currency}/{day}/{slot}`. A repair has the slot `corrected`. */
   _id: string;
   buildingId: string;
   /** The ledger account. All per-person accounts are grouped under `receivable` and `payable`. */
@@ -80,30 +76,4 @@ export async function ensureBalanceIndexes(db: Db): Promise<void> {
     { key: { buildingId: 1, day: 1 } },
     { key: { day: 1 } },
   ]);
-  if ((await balances(db).findOne({ day: ALL_TIME })) === null)
-    await balances(db).aggregate(BACKFILL_PIPELINE, WITHOUT_DEADLINE).toArray();
 }
-
-/** The aggregation that backfills the all-time balances in a database that has only daily balances. */
-const BACKFILL_PIPELINE = [
-  {
-    $group: {
-      _id: {
-        $concat: [
-          "$buildingId",
-          "/",
-          "$account",
-          "/",
-          "$currency",
-          `/${ALL_TIME}/earlier`,
-        ],
-      },
-      buildingId: { $first: "$buildingId" },
-      account: { $first: "$account" },
-      currency: { $first: "$currency" },
-      amount: { $sum: "$amount" },
-    },
-  },
-  { $set: { day: ALL_TIME } },
-  { $merge: { into: BALANCES, whenMatched: "keepExisting" } },
-];

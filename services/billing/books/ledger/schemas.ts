@@ -25,6 +25,6 @@ export const MisdatedSchema = Type.Array(
   }),
   {
     description:
-      "Reversals that release 1.0.0 booked later than the mistake that they correct. The balances of the closed days in between still include the wrong amount.",
+      "Reversals that are booked later than the mistake that they correct, and that an upgrade could not move. The balances of the closed days in between still include the wrong amount.",
   },
 );

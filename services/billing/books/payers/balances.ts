@@ -161,7 +161,7 @@ export const buildPostingsFilter = ({
 
 /**
  * Returns whether a payer account has exceptions to the rule that it owns exactly the postings on its own ledger
- * accounts. Exceptions come from invoices of earlier releases, and from undoing a link to a user.
+ * accounts. Exceptions come from the invoices in `earlier`, and from undoing a link to a user.
  */
 export const hasPostingExceptions = ({
   earlier: earlierSubjectIds,

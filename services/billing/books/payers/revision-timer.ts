@@ -8,14 +8,7 @@ import { items } from "./repository.ts";
 
 export const REVISE_KIND = "revise-account";
 
-/**
- * Matches the reminder fees of earlier releases, which have no `feeOf`. Such a fee has never been checked, so it is
- * checked once, however old it is.
- */
-const UNREVISED_FEE_FILTER = {
-  feeOf: { $exists: false },
-  status: { $ne: "void" },
-} as const;
+const UNCHECKED_FEE_FILTER = { isUnchecked: true, status: { $ne: "void" } } as const;
 
 export interface RevisionJobData {
   buildingId: string;
@@ -39,7 +32,7 @@ export async function scheduleAccountRechecks(
   const issuedAt = { $gte: new Date(Date.parse(firstDay) - DAY_MS) };
   const fees = await invoices(tx)
     .find(
-      { accountId, ...REMINDER_FEE_FILTER, $or: [{ issuedAt }, UNREVISED_FEE_FILTER] },
+      { accountId, ...REMINDER_FEE_FILTER, $or: [{ issuedAt }, UNCHECKED_FEE_FILTER] },
       options,
     )
     .toArray();

@@ -24,9 +24,6 @@ export const Separate = Type.Optional(
       "Confirms that this is a second payment, although the same amount for this payer was recorded or is in a bank statement within three days.",
   }),
 );
-export const CheckRecorded = Type.Optional(
-  Type.Boolean({ deprecated: true, description: "Has no effect." }),
-);
 const MAX_IBANS = 20;
 
 export const accountFields = {

@@ -49,8 +49,7 @@ export const ParseReportSchema = Type.Object(
     ),
   },
   {
-    description:
-      "Further details of how the file was read. Absent in statements from earlier releases.",
+    description: "Further details of how the file was read.",
   },
 );
 
@@ -161,7 +160,7 @@ export const StatementSchema = Type.Object({
   freshDebits: Type.Optional(
     Type.Integer({
       description:
-        "The number of outgoing payments that were not imported before. Absent in statements from earlier releases, which booked no outgoing payments.",
+        "The number of outgoing payments that were not imported before. Absent if the import did not read them.",
     }),
   ),
   from: Type.Optional(described(Day, "The first day with an entry or a balance.")),

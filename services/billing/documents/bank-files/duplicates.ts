@@ -8,10 +8,7 @@ import { fold } from "#shared/text/fold";
 import type { MessageType, StatementLine } from "./parsed-statement.ts";
 import { hasWordsAt, isSameInAnyCodePage, maskNonAscii } from "./recoding.ts";
 
-/**
- * The fields of a payment that are compared to find duplicates. Transfers from earlier releases have no `message` and
- * no `booking`.
- */
+/** The fields of a payment that are compared to find duplicates. */
 export interface ComparedPayment {
   key: string;
   day: string | null;
@@ -20,7 +17,7 @@ export interface ComparedPayment {
   name: string | null;
   iban: string | null;
   text: string;
-  message?: MessageType;
+  message: MessageType;
   /** The statement line that contains this payment. All payments of a batch have the same `id`. */
   booking?: StatementLine & { id: string };
 }
@@ -93,7 +90,7 @@ const splitWords = (text: string): string[] =>
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
 function toGroup(payment: ComparedPayment, amount = payment.amount): PaymentGroup {
-  const { key, day, currency, iban, text, booking, message = "camt.053" } = payment;
+  const { key, day, currency, iban, text, booking, message } = payment;
   return {
     keys: [key],
     amountKey: `${day} ${amount} ${currency}`,
@@ -312,8 +309,8 @@ async function pairPayments(
 }
 
 /**
- * Finds the payments that are duplicates of stored payments of which an earlier release has read only a part of the
- * text, or no text. Returns the paired keys of both lists.
+ * Finds the payments that are duplicates of stored payments that have only a part of their text, or no text.
+ * Returns the paired keys of both lists.
  */
 export function findDuplicatesByExcerpt(
   payments: readonly ComparedPayment[],
@@ -347,9 +344,9 @@ export function findDuplicatesByCommonColumns(
 }
 
 /**
- * Finds the payments that are duplicates of stored payments which an earlier release misread, by taking the payer and
- * the text from the wrong columns. As a last resort, the same day, amount and currency are enough, unless the IBANs or
- * bank references differ. Returns the paired keys of both lists.
+ * Finds the payments that are duplicates of stored payments whose payer and text came from the wrong columns. As
+ * a last resort, the same day, amount and currency are enough, unless the IBANs or bank references differ. Returns
+ * the paired keys of both lists.
  */
 export function findDuplicatesByAmount(
   payments: readonly ComparedPayment[],

@@ -4,51 +4,15 @@
  */
 import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
+import { classifyReading, type EarlierReadings } from "./earlier-readings.ts";
 import { OtherFormError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import { statements, transfers } from "./repository.ts";
-import { hasFewerColumns, LAYOUT_PREFIX } from "./table/layout.ts";
-
-const formatHeadings = ({ table }: Pick<StatementDoc, "table">): string =>
-  (table?.columns ?? [])
-    .map(({ heading, readAs }) => (readAs === "day" ? `day:${heading}` : heading))
-    .filter(Boolean)
-    .join();
-
-const findKindHeading = ({ table }: Pick<StatementDoc, "table">): string | undefined =>
-  table?.columns.find(({ readAs }) => readAs === "kind")?.heading;
-
-/** The ids of the statements that were read from the same kind of table, but with other keys. */
-export interface EarlierReadings {
-  /** The payer and the text came from other columns. */
-  misread: Set<string>;
-  /** The columns were the same, but a part of the text may be missing. */
-  shortened: Set<string>;
-  /** Some of the columns were not read. */
-  narrower: Set<string>;
-}
-
-type ReadTable = Pick<StatementDoc, "layout" | "table">;
-
-/** Returns how a stored table was read compared with a new one, or undefined if it is another kind of table. */
-function classifyReading(
-  stored: ReadTable,
-  statement: ReadTable,
-): keyof EarlierReadings | undefined {
-  if (stored.layout?.startsWith(LAYOUT_PREFIX))
-    return hasFewerColumns(stored.table, statement.table) ? "narrower" : undefined;
-  if (
-    LAYOUT_PREFIX + stored.layout === statement.layout &&
-    findKindHeading(stored) === findKindHeading(statement)
-  )
-    return "shortened";
-  return formatHeadings(stored) === formatHeadings(statement) ? "misread" : undefined;
-}
 
 /**
  * Checks that no day of the new transfers was already imported in another file format. A table (CSV or .xlsx) whose
- * columns are assigned differently counts as another format. The exceptions are the tables that an earlier
- * release has read differently, or that were read with fewer columns, which are returned.
+ * columns are assigned differently counts as another format. The exceptions are earlier readings of the same
+ * kind of table, which are returned.
  * @throws OtherFormError
  */
 export async function checkSameFormat(
@@ -64,11 +28,7 @@ export async function checkSameFormat(
   };
   const form = newTransfers[0]?.form;
   if (!form) return earlierReadings;
-  // Match the stored transfers whose file format (`form`) differs from the new file's. Transfers from earlier releases
-  // have no `form` but came from CAMT, so they must not conflict with a new CAMT file.
-  const conflictFilters: Filter<TransferDoc>[] = [
-    { form: form === "camt" ? { $in: ["mt940", "csv"] } : { $ne: form } },
-  ];
+  const conflictFilters: Filter<TransferDoc>[] = [{ form: { $ne: form } }];
   if (layout !== undefined) {
     const otherLayoutStatements = await statements(tx)
       .find(

@@ -4,25 +4,11 @@ import type { Tx } from "#backbone";
 import { CHUNK_SIZE, inChunks } from "#backbone/basics";
 import { findCompleteDays } from "./complete-days.ts";
 import { findAdjoiningKeys, renumberKeys } from "./day-parts.ts";
-import {
-  findDuplicates,
-  findDuplicatesByAmount,
-  findDuplicatesByCommonColumns,
-  findDuplicatesByExcerpt,
-  findSameTypeDuplicates,
-} from "./duplicates.ts";
-import { OtherFormError } from "./errors.ts";
-import { checkSameFormat, type EarlierReadings } from "./format-conflict.ts";
+import { findDuplicates, findSameTypeDuplicates } from "./duplicates.ts";
+import { pairEarlierReadings } from "./earlier-readings.ts";
+import { checkSameFormat } from "./format-conflict.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
-import type { MessageType } from "./parsed-statement.ts";
 import { transfers } from "./repository.ts";
-
-/**
- * Returns the type of bank message that a transfer was imported from. Transfers from earlier releases have no
- * `message`, and the only CAMT type that those releases read was camt.053.
- */
-const getMessageType = ({ message, form = "camt" }: TransferDoc): MessageType =>
-  message ?? (form === "camt" ? "camt.053" : form);
 
 /**
  * Returns false for a transfer from a report (camt.052) or a notification (camt.054), because these messages may list
@@ -70,50 +56,11 @@ async function loadSameDayTransfers(
 }
 
 /**
- * Pairs new transfers with the stored transfers that an earlier release has read differently, and adds their keys to
- * `pairedKeys`. Returns the keys of those stored transfers that the file contains.
- * @throws OtherFormError if it is unclear which payments of a day are already booked
- */
-async function pairEarlierReadings(
-  newTransfers: readonly TransferDoc[],
-  storedTransfers: readonly TransferDoc[],
-  { shortened, narrower, misread }: EarlierReadings,
-  pairedKeys: Set<string>,
-): Promise<Set<string>> {
-  const isUnpaired = ({ key }: TransferDoc): boolean => !pairedKeys.has(key);
-  const misreadKeys = new Set<string>();
-  for (const [statementIds, findPairs] of [
-    [shortened, findDuplicatesByExcerpt],
-    [narrower, findDuplicatesByCommonColumns],
-    [misread, findDuplicatesByAmount],
-  ] as const) {
-    const candidates = storedTransfers.filter(({ statementId }) =>
-      statementIds.has(statementId),
-    );
-    const pairs = await findPairs(
-      newTransfers.filter(isUnpaired),
-      candidates.filter(isUnpaired),
-    );
-    for (const [key] of pairs) pairedKeys.add(key);
-    // If a stored transfer fits a second payment of the file too, nobody knows which of the two is still to be booked.
-    const secondPairs = await findPairs(newTransfers.filter(isUnpaired), candidates);
-    const unclearTransfer = candidates.find(
-      (transfer) =>
-        secondPairs.has(transfer.key) ||
-        (statementIds === misread && isUnpaired(transfer)),
-    );
-    if (unclearTransfer) throw new OtherFormError(unclearTransfer.day);
-    for (const { key } of candidates) if (pairedKeys.has(key)) misreadKeys.add(key);
-  }
-  return misreadKeys;
-}
-
-/**
  * Finds out which transfers of a file are new, and which are already stored, possibly with a different spelling.
  * @returns `fresh`, the new transfers; `knownKeys`, the keys of the stored transfers that the file contains too; and
- * `misreadKeys`, the keys of stored transfers that an earlier release read incompletely or from the wrong columns
+ * `misreadKeys`, the keys of stored transfers that were read incompletely or from the wrong columns
  * @throws OtherFormError if a day of the file was already imported in another format, or if it is unclear which of its
- * payments an earlier release has booked
+ * payments are already booked
  */
 export async function separateKnownTransfers(
   tx: Tx<"billing">,
@@ -136,10 +83,13 @@ export async function separateKnownTransfers(
   const pairedKeys = new Set<string>();
   const filterUnpaired = (candidates: readonly TransferDoc[]): TransferDoc[] =>
     candidates.filter(({ key }) => !pairedKeys.has(key));
-  for (const [message, messageTransfers] of Map.groupBy(newTransfers, getMessageType)) {
+  for (const [message, messageTransfers] of Map.groupBy(
+    newTransfers,
+    ({ message }) => message,
+  )) {
     const { sameType = [], otherType = [] } = Object.groupBy(
       filterUnpaired(storedTransfers),
-      (transfer) => (getMessageType(transfer) === message ? "sameType" : "otherType"),
+      (transfer) => (transfer.message === message ? "sameType" : "otherType"),
     );
     const completeDays = await findCompleteDays(
       tx,

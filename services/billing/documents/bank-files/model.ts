@@ -32,24 +32,18 @@ export interface StatementDoc extends ResourceDoc, Partial<TableImportInfo> {
   /** The number of incoming payments that were not imported before. */
   fresh: number;
   debits: number;
-  /** The number of outgoing payments that were not imported before. Absent in statements from earlier releases. */
+  /** The number of outgoing payments that were not imported before. */
   freshDebits?: number;
-  /**
-   * Details of how the file was parsed, such as the number of pending entries. Absent in statements from earlier
-   * releases.
-   */
+  /** Details of how the file was parsed, such as the number of pending entries. */
   reading?: Static<typeof ParseReportSchema>;
   /**
    * Set if this statement's overlaps with earlier files are recorded: each transfer that was already stored has this
-   * statement's id in its `alsoIn` list. Absent in statements from earlier releases.
+   * statement's id in its `alsoIn` list.
    */
   marksOverlaps?: true;
-  /**
-   * The bank's opening and closing balance for each day of the file, in the building's currency. Absent in statements
-   * from earlier releases.
-   */
+  /** The bank's opening and closing balance for each day of the file, in the building's currency. */
   bankDays?: BankDay[];
-  /** `from` and `to` are the first and the last day of the file. Both are absent in statements from earlier releases. */
+  /** `from` and `to` are the first and the last day of the file. */
   from?: string;
   to?: string;
   /** The number of entries that were skipped because they are older than the bank account's first day in the books. */
@@ -65,7 +59,7 @@ export interface TransferDoc extends ResourceDoc {
   /** The ids of the statements that were imported later and contain this transfer too. */
   alsoIn?: string[];
   /**
-   * Set if an earlier release read this transfer's payer and text incompletely or from the wrong columns. It lists the
+   * Set if this transfer's payer and text were read incompletely or from the wrong columns. It lists the
    * later statements that contain the transfer with the correct values.
    */
   rereadIn?: string[];
@@ -76,12 +70,9 @@ export interface TransferDoc extends ResourceDoc {
    * defaults to `key`.
    */
   entryKey?: string;
-  /** The file's format. Absent in transfers from earlier releases, which were CAMT.053. */
-  form?: FileFormat;
-  /**
-   * The type of bank message, such as camt.053. This field and `booking` are absent in transfers from earlier releases.
-   */
-  message?: MessageType;
+  form: FileFormat;
+  /** The type of bank message, such as camt.053. */
+  message: MessageType;
   /** The line of the bank's statement that contains this payment. All payments of a batch have the same `id`. */
   booking?: StatementLine & { id: string };
   /** The reason why the transfer was not matched to a payer automatically. */
@@ -98,7 +89,7 @@ export interface TransferDoc extends ResourceDoc {
   invoiceId: string | null;
   /**
    * The payer accounts that the transfer is booked on, each with its share of the amount. Absent until the transfer is
-   * matched, and in transfers that earlier releases have matched.
+   * matched. A matched transfer without it is booked in full on `invoiceId`.
    */
   parts?: { accountId: string; amount: number }[];
   /** The ids of the payments that were recorded before the statement arrived, and that this transfer turned out to be. */

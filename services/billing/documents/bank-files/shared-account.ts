@@ -5,6 +5,7 @@
  */
 import type { Tx } from "#backbone";
 import { CHUNK_SIZE } from "#backbone/basics";
+import { readOnce } from "../basics/read-once.ts";
 import { billingSettings, findSettings } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import {
@@ -12,11 +13,11 @@ import {
   findDuplicatesByCommonColumns,
   findSameTypeDuplicates,
 } from "./duplicates.ts";
+import { mayBeIncomplete } from "./earlier-readings.ts";
 import { BookedElsewhereError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import { sumAmounts } from "./parsed-statement.ts";
 import { bankAccounts, statements, transfers } from "./repository.ts";
-import { hasFewerColumns, LAYOUT_PREFIX } from "./table/layout.ts";
 
 /** A building that has the same bank account as the building being processed. */
 export type NeighbourBuilding = Pick<SettingsDoc, "_id" | "house">;
@@ -27,9 +28,11 @@ export async function loadBuildingsWithSameIban(
   { _id, iban }: SettingsDoc,
 ): Promise<NeighbourBuilding[]> {
   if (iban === null) return [];
-  return billingSettings(tx)
-    .find({ iban, _id: { $ne: _id } }, { projection: { house: 1 } })
-    .toArray();
+  return readOnce(tx, `neighbours/${_id}/${iban}`, () =>
+    billingSettings(tx)
+      .find({ iban, _id: { $ne: _id } }, { projection: { house: 1 } })
+      .toArray(),
+  );
 }
 
 /**
@@ -103,9 +106,7 @@ export async function linkSharedCopies(
         .toArray()
     : [];
   const earlierTableIds = otherTables.flatMap((stored) =>
-    !stored.layout?.startsWith(LAYOUT_PREFIX) || hasFewerColumns(stored.table, table)
-      ? stored._id
-      : [],
+    mayBeIncomplete(stored, table) ? stored._id : [],
   );
   return assignEntryKeys(
     newTransfers,

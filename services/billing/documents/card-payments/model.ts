@@ -83,7 +83,7 @@ export interface PaymentDoc extends ResourceDoc {
    * `refundedAmount`, it never exceeds `amount`.
    */
   returnedAmount?: number;
-  /** How a dispute is booked. Absent for disputes of earlier releases, which booked a lost dispute as a refund. */
+  /** How a dispute is booked. */
   chargeback?: Chargeback;
   /**
    * A refund that is owed for a cancellation, but postponed until the open dispute is decided. It has the refund's
@@ -120,10 +120,7 @@ export interface PaymentDoc extends ResourceDoc {
   isAccountedFor?: true;
   /** Set after `isAccountedFor`, when `check-payments` has found that the marketplace job's earning is not missing. */
   isEarningChecked?: true;
-  /**
-   * Set if an operator has recorded that the refund was paid another way, so that none is sent. Releases up to 1.8.0
-   * stored no refund with it, and release 1.6.0 recorded the decision only in `isAccountedFor`.
-   */
+  /** Set if an operator has recorded that the refund was paid another way. Read it with `isKeptByOperator`. */
   isKept?: true;
   /**
    * Set if billing lacked the earning for this payment's marketplace job, and an operator has said that the service

@@ -99,16 +99,6 @@ export interface InvoiceDoc extends ResourceDoc {
    * credit notes had given the payer, and that carries over to the replacement.
    */
   granted?: number;
-  /**
-   * Set by earlier releases on a replaced fee invoice whose credit notes refunded days that the payer doesn't owe.
-   * `amount` is that refund, and `price` is what all days of the invoice cost at that time.
-   */
-  mistake?: { amount: number; price: number };
-  /**
-   * Set by earlier releases on a replaced fee invoice: the credit notes for which no manager has said whether they are
-   * a discount. A later correction asks the manager about them.
-   */
-  undecidedNoteIds?: string[];
   /** Set if a manager has entered the discounts that make up `granted`, so that the amount is not a guess. */
   isDiscountConfirmed?: true;
   /**
@@ -159,7 +149,7 @@ export interface InvoiceDoc extends ResourceDoc {
    * booking that was paid in advance.
    */
   paymentDays: number | null;
-  /** The end of the day on which the invoice is due. Earlier releases stored a time during that day. */
+  /** The end of the day on which the invoice is due. */
   dueAt: Date | null;
   /** The invoice that a credit note corrects. */
   corrects: { id: string; number: string } | null;
@@ -172,13 +162,15 @@ export interface InvoiceDoc extends ResourceDoc {
   files: { pdf: StoredFile; xml: StoredFile | null } | null;
   /** The number of reminders sent. */
   reminders: number;
-  /** When the last reminder was sent. Earlier releases did not store this time. */
+  /** When the last reminder was sent. */
   remindedAt?: Date;
   /**
    * Set on the invoice for a reminder fee: the overdue invoices for which the fee is charged, and the time of the
-   * reminder. Earlier releases named one overdue invoice in `source` instead.
+   * reminder.
    */
   feeOf?: { invoiceIds: string[]; remindedAt: Date };
+  /** A migration sets it on a reminder fee that must be checked at its account's next change, however old the fee is. */
+  isUnchecked?: true;
   /** Set on a reminder fee that was credited because the payer turned out to have paid before the reminder. */
   isDisproved?: true;
   /**

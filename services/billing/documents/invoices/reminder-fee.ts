@@ -10,11 +10,8 @@ const SOURCE_PREFIX = "reminder/";
 
 export interface ReminderFee {
   invoiceId: string;
-  /**
-   * The ids of all overdue invoices that this one reminder fee covers. Jobs that earlier releases have created don't
-   * have this field.
-   */
-  invoiceIds?: string[];
+  /** The ids of all overdue invoices that this one reminder fee covers. */
+  invoiceIds: string[];
   buildingId: string;
   /** The number of the reminder, starting at 1. */
   level: number;
@@ -55,10 +52,3 @@ export const buildFeeFilter = (invoiceId = "") => ({
   source: { $gte: SOURCE_PREFIX + invoiceId, $lt: `${SOURCE_PREFIX}${invoiceId}~` },
 });
 export const REMINDER_FEE_FILTER = buildFeeFilter();
-
-export const getReminderDetails = ({
-  feeOf,
-  source = "",
-  createdAt,
-}: InvoiceDoc): NonNullable<InvoiceDoc["feeOf"]> =>
-  feeOf ?? { invoiceIds: source.split("/").slice(1, 2), remindedAt: createdAt };

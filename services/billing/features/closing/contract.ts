@@ -97,8 +97,8 @@ export const PeriodSchema = Type.Object({
   ),
   until: described(Day, "The period's last day."),
   accountNumbers: AccountNumbersSchema,
-  // Adds the warnings that were found when the period was closed. They are optional, because periods that earlier
-  // releases have closed don't have them.
+  // Adds the warnings that were found when the period was closed. A period that was closed
+  // without the check has none.
   ...Type.Partial(PeriodCheckSchema).properties,
   misdated: Type.Optional(MisdatedSchema),
 });

@@ -3,12 +3,7 @@ import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { command, described, Id } from "#shared/fields";
-import {
-  CheckRecorded,
-  ReceiptSchema,
-  Separate,
-  WaySchema,
-} from "../../books/payers/schemas.ts";
+import { ReceiptSchema, Separate, WaySchema } from "../../books/payers/schemas.ts";
 import { receiptStates } from "../../books/payers/states.ts";
 import { MAX_AMOUNT } from "../../documents/basics/money.ts";
 import { Amount, Currency, Day, Reason } from "../../documents/basics/schemas.ts";
@@ -66,7 +61,6 @@ export const manualActions = {
       ),
       note: Type.Optional(Reason),
       separate: Separate,
-      checkRecorded: CheckRecorded,
     },
     result: ReceiptSchema,
     rest: { method: "POST", path: "/invoices/{id}/receipts", status: 201 },

@@ -49,7 +49,7 @@ async function loadBankState(
     )
     .toArray();
   // Several buildings can share a bank account. Incoming transfers that one of the other buildings has already assigned
-  // are left out, because in data of earlier releases they are not marked as decided in this building.
+  // are left out, even if this building's copy is still undecided.
   const getUnbooked = await loadUnbookedAmounts(
     tx,
     await loadBuildingsWithSameIban(tx, settings),

@@ -10,7 +10,6 @@ import { invoiceWords } from "../../documents/invoices/pdf/words.ts";
 import {
   buildFeeSource,
   FEE_KIND,
-  getReminderDetails,
   type ReminderFee,
 } from "../../documents/invoices/reminder-fee.ts";
 import { findSettings, invoices } from "../../documents/invoices/repository.ts";
@@ -38,7 +37,7 @@ export const chargeReminder: JobKind<"billing", ReminderFee> = {
 
 async function issueFeeInvoice(
   tx: Tx<"billing">,
-  { invoiceId, invoiceIds = [invoiceId], buildingId, level, amount }: ReminderFee,
+  { invoiceId, invoiceIds, buildingId, level, amount }: ReminderFee,
 ): Promise<void> {
   const source = buildFeeSource(invoiceId, level);
   const overdueInvoice = await invoices(tx).findOne({ _id: invoiceId });
@@ -106,7 +105,7 @@ export async function chargeAgain(tx: Tx<"billing">, fee: InvoiceDoc): Promise<v
         unitPrice: creditNote?.total ?? line.unitPrice,
       })),
       source: `${fee.source}/again`,
-      feeOf: getReminderDetails(fee),
+      ...(fee.feeOf && { feeOf: fee.feeOf }),
       bookedLike: `credit_note.issued/${creditNote?._id}`,
       paymentDays: settings.paymentDays,
       seller: toSeller(settings),

@@ -38,12 +38,6 @@ export const remindersJob: JobKind<"billing", ReminderJobData> = {
   ...untilDone,
 };
 
-/** Handles the timer jobs that earlier releases have scheduled, one for each due date, under another job type. */
-export const legacyRemindersJob: JobKind<"billing", ReminderJobData> = {
-  ...remindersJob,
-  kind: "invoice-reminders",
-};
-
 async function sendDueReminders(tx: Tx<"billing">, buildingId: string): Promise<void> {
   const settings = await findSettings(tx, buildingId);
   const { reminderDays, house } = settings;

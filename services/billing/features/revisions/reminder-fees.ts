@@ -10,10 +10,7 @@ import { publishCorrection } from "../../documents/basics/audit.ts";
 import { toLocalDay } from "../../documents/basics/days.ts";
 import { findOwedSince, type InvoiceDoc } from "../../documents/invoices/model.ts";
 import { invoiceWords } from "../../documents/invoices/pdf/words.ts";
-import {
-  getReminderDetails,
-  isReminderFee,
-} from "../../documents/invoices/reminder-fee.ts";
+import { isReminderFee } from "../../documents/invoices/reminder-fee.ts";
 import { findSettings, invoices } from "../../documents/invoices/repository.ts";
 import { chargeAgain } from "../reminders/charge-fee.ts";
 import { listPaidDebtIds } from "./paid-by.ts";
@@ -53,11 +50,11 @@ export async function reviseFees(tx: Tx<"billing">, accountId: string): Promise<
   ].sort((a, b) => (a.day + a.id < b.day + b.id ? -1 : 1));
 
   for (const fee of fees) {
-    const { _id, currency, total: amount, isDisproved = false } = fee;
-    const reminderDetails = getReminderDetails(fee);
-    if (!fee.feeOf)
-      await invoices(tx).updateOne({ _id }, { $set: { feeOf: reminderDetails } });
-    const { remindedAt, invoiceIds } = reminderDetails;
+    const { _id, currency, total: amount, feeOf, isDisproved = false } = fee;
+    if (!feeOf) continue;
+    if (fee.isUnchecked)
+      await invoices(tx).updateOne({ _id }, { $unset: { isUnchecked: "" } });
+    const { remindedAt, invoiceIds } = feeOf;
     const day = toLocalDay(remindedAt, house.timeZone);
     const { debt: debts = [], credit: credits = [] } = Object.groupBy(
       datedEntries.filter(

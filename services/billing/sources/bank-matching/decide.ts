@@ -24,6 +24,7 @@ import {
 } from "../job-bills/settle-manually.ts";
 import { loadUnusedAmounts } from "../job-bills/unused-debits.ts";
 import { buildMatchJob } from "./match-job.ts";
+import { saveDecisions } from "./save-decisions.ts";
 import { TransferBooker } from "./transfer-booker.ts";
 
 /**
@@ -78,7 +79,7 @@ export async function applyDecision(
   const booker = new TransferBooker(tx);
   booker.transfers.load([transfer]);
   await execute(booker, transfer);
-  await booker.save();
+  await saveDecisions(booker);
   const decidedTransfer = booker.transfers.get(request.id);
   if (decidedTransfer.status === "matched") await shareAnswer(tx, decidedTransfer);
   publishDecision(tx, transfer, decision);
@@ -108,7 +109,7 @@ async function shareAnswer(tx: Tx<"billing">, debit: TransferDoc): Promise<void>
       booker.leaveOpen(copy._id, "reversal");
       await tx.reschedule(buildMatchJob(copy.statementId));
     } else booker.ignore(copy._id, { held: "elsewhere" });
-    await booker.save();
+    await saveDecisions(booker);
   }
 }
 
@@ -127,7 +128,7 @@ export async function settleWithWaitingDebits(
     booker.ignore(debit._id);
     publishDecision(tx, debit, "ignore");
   }
-  await booker.save();
+  await saveDecisions(booker);
   const paidBill = await settleManually(tx, bill, payment);
   for (const debit of debits) await shareAnswer(tx, booker.transfers.get(debit._id));
   return paidBill;

@@ -1,23 +1,16 @@
 /** Books what a bank transfer is, whether a manager or the automatic matching has decided it. */
 import { newId } from "#backbone/basics";
 import { bank, cash, outgoing } from "../../books/ledger/accounts.ts";
-import { getReceivableAccount } from "../../books/payers/account.ts";
-import {
-  getNetAmount,
-  type ItemDoc,
-  newItem,
-  toSignedAmount,
-} from "../../books/payers/item.ts";
-import { loadAccounts, loadAllocations, loadItems } from "../../books/payers/load.ts";
+import { newItem, toSignedAmount } from "../../books/payers/item.ts";
+import { loadAccounts, loadItems } from "../../books/payers/load.ts";
 import { reverseReceipts } from "../../books/payers/receipts.ts";
-import type { TransferDoc } from "../../documents/bank-files/model.ts";
 import { sumAmounts } from "../../documents/bank-files/parsed-statement.ts";
-import type { DecisionPosting } from "./entries.ts";
 import { learnIban } from "./learn-ibans.ts";
 import type { TransferPart } from "./matching.ts";
 import type { Candidate } from "./outstanding.ts";
 import { computeReturnFee } from "./returns.ts";
 import type { TransferBooker } from "./transfer-booker.ts";
+import { loadTransferItems, undoItem } from "./undo.ts";
 
 /**
  * Books a transfer on one or more payer accounts: a credit as receipts, and a debit as repayments. The accounts and
@@ -60,7 +53,7 @@ export function assign(
     const kind = isCredit ? "matched" : "repaid";
     const posting = {
       what: kind,
-      ...describePayer(booker, item),
+      ...booker.describePayer(item),
       amount: toSignedAmount(item),
       part,
     } as const;
@@ -154,66 +147,4 @@ export async function bookReturn(
   if (fee > 0) booker.move(debit, "fee", outgoing, -fee);
   const manualItemIds = items.flatMap(({ _id, isManual }) => (isManual ? _id : []));
   if (manualItemIds.length > 0) await reverseReceipts(booker.tx, manualItemIds);
-}
-
-/**
- * Loads the receipts or repayments that a matched transfer is booked as, together with their payer accounts and
- * allocations.
- */
-export async function loadTransferItems(
-  booker: TransferBooker,
-  transferId: string,
-): Promise<ItemDoc[]> {
-  const { tx, accountBook } = booker;
-  if (booker.transfers.get(transferId).status !== "matched") return [];
-  await loadItems(tx, accountBook, { transferId });
-  const items = accountBook.items.all.filter(
-    (item) => item.transferId === transferId && getNetAmount(item) > 0,
-  );
-  await loadAccounts(
-    tx,
-    accountBook,
-    items.map(({ accountId }) => accountId),
-  );
-  await loadAllocations(
-    tx,
-    accountBook,
-    items.map(({ _id }) => _id),
-  );
-  return items;
-}
-
-export function undoItem(
-  booker: TransferBooker,
-  transfer: TransferDoc,
-  kind: DecisionPosting["what"],
-  item: ItemDoc,
-  index: number,
-): void {
-  const { accountBook } = booker;
-  const { subject } =
-    accountBook.invoices.find(
-      accountBook.listAllocations(item._id).at(-1)?.target.id ?? "",
-    ) ?? {};
-  if (kind === "returned") accountBook.takeBack(item._id);
-  else accountBook.cancel(item._id);
-  const posting = {
-    what: kind,
-    ...describePayer(booker, item),
-    amount: -toSignedAmount(item),
-    part: index,
-    subject,
-  };
-  booker.post(transfer, posting);
-}
-
-export function describePayer(
-  booker: TransferBooker,
-  { accountId }: ItemDoc,
-): {
-  account: DecisionPosting["account"];
-  name: string;
-} {
-  const payer = booker.accountBook.accounts.get(accountId);
-  return { account: getReceivableAccount(payer), name: payer.name };
 }

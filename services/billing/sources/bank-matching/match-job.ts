@@ -24,6 +24,7 @@ import {
   loadReferenceCheck,
 } from "./outstanding.ts";
 import { findReturnableCredits, pickReturnedCredit } from "./returns.ts";
+import { saveDecisions } from "./save-decisions.ts";
 import { TransferBooker } from "./transfer-booker.ts";
 
 const JOB_KIND = "match-statement";
@@ -128,7 +129,7 @@ export async function matchBatch(
     settings,
     debts,
     records,
-    openBills: await loadOpenBills(tx, settings._id),
+    openBills: debits.length > 0 ? await loadOpenBills(tx, settings._id) : [],
     canBeMeant: await loadReferenceCheck(tx, buildingIds, newTransfers, records),
     buildingIds,
     questions: new Map(),
@@ -159,7 +160,7 @@ export async function matchBatch(
     const isReversalElsewhere = listCopies(transfer).some(({ pairId }) => pairId);
     booker.leaveOpen(transfer._id, isReversalElsewhere ? "reversal" : held);
   }
-  await booker.save();
+  await saveDecisions(booker);
   return true;
 }
 
@@ -201,7 +202,7 @@ export async function matchReversalBatch(
     );
     if (credit) await bookReturn(booker, debit._id, credit._id);
   }
-  await booker.save();
+  await saveDecisions(booker);
   return debits[BATCH_SIZE - 1]?._id;
 }
 

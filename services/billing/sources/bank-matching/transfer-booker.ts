@@ -1,41 +1,29 @@
 import type { Tx } from "#backbone";
 import { type bank, outgoing } from "../../books/ledger/accounts.ts";
-import { type Entry, postEntries } from "../../books/ledger/postings.ts";
+import type { Entry } from "../../books/ledger/postings.ts";
+import { getReceivableAccount } from "../../books/payers/account.ts";
 import { AccountBook, DocumentCache } from "../../books/payers/book.ts";
-import { commitAccountBook } from "../../books/payers/commit-book.ts";
-import { toReplaceOperation } from "../../books/payers/load.ts";
+import type { ItemDoc } from "../../books/payers/item.ts";
 import type { TransferDoc } from "../../documents/bank-files/model.ts";
-import { transfers } from "../../documents/bank-files/repository.ts";
-import {
-  getBookedAmount,
-  loadBuildingsWithSameIban,
-  updateSharedCopies,
-} from "../../documents/bank-files/shared-account.ts";
-import { findSettings } from "../../documents/invoices/repository.ts";
-import { buildMatchBillsJob, isBankDebit } from "../job-bills/debits.ts";
-import { reopenBills } from "../job-bills/settle.ts";
-import {
-  buildDecisionEntry,
-  buildNewTransferEntry,
-  type DecisionPosting,
-} from "./entries.ts";
+import { getBookedAmount } from "../../documents/bank-files/shared-account.ts";
+import { buildNewTransferEntry, type DecisionPosting } from "./entries.ts";
 
 /**
- * Collects the changes of decisions about bank transfers in memory. `save` then writes the changed transfers, payer
- * accounts and ledger entries together.
+ * Collects the changes of decisions about bank transfers in memory. decisions.ts books with it, undo.ts undoes, and
+ * `saveDecisions` writes the changed transfers, payer accounts and ledger entries together.
  */
 export class TransferBooker {
   readonly accountBook: AccountBook;
   readonly transfers = new DocumentCache<TransferDoc>();
   readonly tx: Tx<"billing">;
-  readonly #newTransferEntries: Entry[] = [];
+  readonly newTransferEntries: Entry[] = [];
   /** For each changed transfer, by id, how much of its amount was booked before the first change. */
-  readonly #previousBookedAmounts = new Map<string, number>();
+  readonly previousBookedAmounts = new Map<string, number>();
   /**
-   * The postings that `save` turns into ledger entries. They wait until then because a receipt's ledger entry must name
-   * the first invoice that the receipt (`itemId`) pays, and that invoice is known only after all allocations.
+   * The postings that become ledger entries when they are saved. They wait until then because a receipt's entry must
+   * name the first invoice that the receipt (`itemId`) pays, and that invoice is known only after all allocations.
    */
-  readonly #pendingPostings: {
+  readonly pendingPostings: {
     transfer: TransferDoc;
     posting: DecisionPosting;
     itemId: string;
@@ -53,8 +41,8 @@ export class TransferBooker {
    */
   update(id: string, changes: Partial<TransferDoc>): TransferDoc {
     const previousTransfer = this.transfers.get(id);
-    if (!this.#previousBookedAmounts.has(id))
-      this.#previousBookedAmounts.set(id, getBookedAmount(previousTransfer));
+    if (!this.previousBookedAmounts.has(id))
+      this.previousBookedAmounts.set(id, getBookedAmount(previousTransfer));
     const revision = {
       version: previousTransfer.version + 1,
       updatedAt: this.accountBook.now,
@@ -66,7 +54,7 @@ export class TransferBooker {
       ...revision,
     });
     if (previousTransfer.status === "new")
-      this.#newTransferEntries.push(buildNewTransferEntry(transfer));
+      this.newTransferEntries.push(buildNewTransferEntry(transfer));
     else if (
       (previousTransfer.status === "outgoing") !==
       (transfer.status === "outgoing")
@@ -95,71 +83,6 @@ export class TransferBooker {
   }
 
   /**
-   * Writes the changed transfers and payer accounts, and posts the ledger entries.
-   * @throws BookedElsewhereError if another building with the same bank account has booked the same money
-   */
-  async save(): Promise<void> {
-    const { accountBook, transfers: loadedTransfers } = this;
-    await this.#updateOtherBuildings();
-    await commitAccountBook(this.tx, accountBook);
-    const allocationsByItem = Map.groupBy(
-      accountBook.allocations.all.filter(
-        ({ target, amount }) => amount > 0 && target.type === "invoice",
-      ),
-      ({ itemId }) => itemId,
-    );
-    const entries = this.#pendingPostings.map(({ transfer, posting, itemId }) => {
-      const invoice = accountBook.invoices.find(
-        allocationsByItem.get(itemId)?.[0]?.target.id ?? "",
-      );
-      if (invoice && !posting.part)
-        loadedTransfers.put({
-          ...loadedTransfers.get(transfer._id),
-          invoiceId: invoice._id,
-        });
-      return buildDecisionEntry(transfer, { subject: invoice?.subject, ...posting });
-    });
-    if (loadedTransfers.changed.length === 0) return;
-    await transfers(this.tx).bulkWrite(loadedTransfers.changed.map(toReplaceOperation));
-    const allEntries = [...this.#newTransferEntries, ...entries];
-    await postEntries(this.tx, allEntries);
-    const releasedDebits = this.#pendingPostings.filter(
-      ({ transfer, posting }) =>
-        posting.what === "released" && posting.account === outgoing(transfer.buildingId),
-    );
-    if (releasedDebits[0])
-      await reopenBills(
-        this.tx,
-        releasedDebits[0].transfer.buildingId,
-        releasedDebits.map(({ transfer }) => transfer._id),
-      );
-    const debitEntry = allEntries.find(({ buildingId, lines }) =>
-      isBankDebit(buildingId, lines),
-    );
-    if (debitEntry)
-      await this.tx.schedule(buildMatchBillsJob(debitEntry.buildingId, debitEntry.cause));
-  }
-
-  async #updateOtherBuildings(): Promise<void> {
-    const changes = [...this.#previousBookedAmounts]
-      .map(([id, previousAmount]) => ({
-        transfer: this.transfers.get(id),
-        before: previousAmount,
-      }))
-      .filter(
-        ({ transfer, before: previousAmount }) =>
-          getBookedAmount(transfer) !== previousAmount,
-      );
-    if (!changes[0]) return;
-    const settings = await findSettings(this.tx, changes[0].transfer.buildingId);
-    await updateSharedCopies(
-      this.tx,
-      await loadBuildingsWithSameIban(this.tx, settings),
-      changes,
-    );
-  }
-
-  /**
    * Queues a ledger entry that moves an amount from `unallocated` (bank money that belongs to no payer yet) to another
    * account of the building.
    */
@@ -174,6 +97,15 @@ export class TransferBooker {
 
   /** Queues a ledger entry. `itemId` is the receipt or repayment that it books. */
   post(transfer: TransferDoc, posting: DecisionPosting, itemId = ""): void {
-    this.#pendingPostings.push({ transfer, posting, itemId });
+    this.pendingPostings.push({ transfer, posting, itemId });
+  }
+
+  /** Returns the ledger account and the name of the payer to whom a receipt or repayment belongs. */
+  describePayer({ accountId }: ItemDoc): {
+    account: DecisionPosting["account"];
+    name: string;
+  } {
+    const payer = this.accountBook.accounts.get(accountId);
+    return { account: getReceivableAccount(payer), name: payer.name };
   }
 }

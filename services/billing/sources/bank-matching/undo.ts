@@ -1,7 +1,13 @@
 /** Undoes the decisions about bank transfers. */
 import type { Tx } from "#backbone";
 import { bank, cash, outgoing } from "../../books/ledger/accounts.ts";
-import { loadAccounts, loadInto, loadItems } from "../../books/payers/load.ts";
+import { getNetAmount, type ItemDoc, toSignedAmount } from "../../books/payers/item.ts";
+import {
+  loadAccounts,
+  loadAllocations,
+  loadInto,
+  loadItems,
+} from "../../books/payers/load.ts";
 import { restoreReceipts } from "../../books/payers/receipts.ts";
 import type { TransferDoc } from "../../documents/bank-files/model.ts";
 import { transfers } from "../../documents/bank-files/repository.ts";
@@ -10,8 +16,9 @@ import {
   loadUnbookedAmounts,
 } from "../../documents/bank-files/shared-account.ts";
 import { findSettings, invoices } from "../../documents/invoices/repository.ts";
-import { describePayer, loadTransferItems, undoItem } from "./decisions.ts";
+import type { DecisionPosting } from "./entries.ts";
 import { forgetIban } from "./learn-ibans.ts";
+import { saveDecisions } from "./save-decisions.ts";
 import { TransferBooker } from "./transfer-booker.ts";
 
 const UNDECIDED_FIELDS = {
@@ -29,7 +36,7 @@ export async function undoAndSave(tx: Tx<"billing">, id: string): Promise<Transf
   await undoDecision(booker, id);
   if (doubt?.reason === "booked_twice" && amount > 0)
     await ignoreIfBookedElsewhere(booker, id);
-  await booker.save();
+  await saveDecisions(booker);
   return booker.transfers.get(id);
 }
 
@@ -153,7 +160,7 @@ async function undoReturn(
       ({ _id }) => accountBook.allocate(item._id, _id) > 0,
     );
     const postingFields = {
-      ...describePayer(booker, item),
+      ...booker.describePayer(item),
       amount,
       subject: paidInvoice?.subject,
     };
@@ -161,4 +168,55 @@ async function undoReturn(
   }
   const manualItemIds = items.flatMap(({ _id, isManual }) => (isManual ? _id : []));
   if (manualItemIds.length > 0) await restoreReceipts(tx, manualItemIds);
+}
+
+/**
+ * Loads the receipts or repayments that a matched transfer is booked as, together with their payer accounts and
+ * allocations.
+ */
+export async function loadTransferItems(
+  booker: TransferBooker,
+  transferId: string,
+): Promise<ItemDoc[]> {
+  const { tx, accountBook } = booker;
+  if (booker.transfers.get(transferId).status !== "matched") return [];
+  await loadItems(tx, accountBook, { transferId });
+  const items = accountBook.items.all.filter(
+    (item) => item.transferId === transferId && getNetAmount(item) > 0,
+  );
+  await loadAccounts(
+    tx,
+    accountBook,
+    items.map(({ accountId }) => accountId),
+  );
+  await loadAllocations(
+    tx,
+    accountBook,
+    items.map(({ _id }) => _id),
+  );
+  return items;
+}
+
+export function undoItem(
+  booker: TransferBooker,
+  transfer: TransferDoc,
+  kind: DecisionPosting["what"],
+  item: ItemDoc,
+  index: number,
+): void {
+  const { accountBook } = booker;
+  const { subject } =
+    accountBook.invoices.find(
+      accountBook.listAllocations(item._id).at(-1)?.target.id ?? "",
+    ) ?? {};
+  if (kind === "returned") accountBook.takeBack(item._id);
+  else accountBook.cancel(item._id);
+  const posting = {
+    what: kind,
+    ...booker.describePayer(item),
+    amount: -toSignedAmount(item),
+    part: index,
+    subject,
+  };
+  booker.post(transfer, posting);
 }

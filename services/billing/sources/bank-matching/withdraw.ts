@@ -3,6 +3,7 @@
  * ledger entries of the deleted transfers are reversed by new entries, because the ledger is append-only.
  */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { UNKNOWN_OVERLAPS_FILTER } from "../../documents/bank-files/earlier-readings.ts";
 import { StatementWithdrawnError } from "../../documents/bank-files/errors.ts";
 import type { StatementDoc, TransferDoc } from "../../documents/bank-files/model.ts";
 import {
@@ -12,6 +13,7 @@ import {
 } from "../../documents/bank-files/repository.ts";
 import { undoPayoutArrival } from "../connected-accounts/on-statement.ts";
 import { buildMatchJob } from "./match-job.ts";
+import { saveDecisions } from "./save-decisions.ts";
 import { TransferBooker } from "./transfer-booker.ts";
 import { withdrawTransfer } from "./undo.ts";
 
@@ -51,21 +53,13 @@ export async function startWithdrawal(
       $inc: { version: 1 },
     },
   );
-  // The withdrawal may delete transfers that later statements contain too. For statements from earlier releases
-  // (without `marksOverlaps`), those overlaps are unknown. So every such statement that skipped any duplicates is
-  // marked as needing a new import (`uploadAgain`).
+  // A later statement may contain transfers that are now deleted. If that is unknown, it must be imported again.
   await statements(tx).updateMany(
     {
       buildingId,
       _id: { $gt: statementId },
       ...NOT_WITHDRAWN,
-      marksOverlaps: { $exists: false },
-      $expr: {
-        $or: [
-          { $lt: ["$fresh", "$transfers"] },
-          { $lt: [{ $ifNull: ["$freshDebits", "$debits"] }, "$debits"] },
-        ],
-      },
+      ...UNKNOWN_OVERLAPS_FILTER,
     },
     { $set: { uploadAgain: true, updatedAt: tx.now }, $inc: { version: 1 } },
   );
@@ -131,7 +125,7 @@ async function withdrawBatch(tx: Tx<"billing">, data: WithdrawalJobData): Promis
     if (transfer.payoutId) await undoPayoutArrival(tx, transfer.payoutId, transfer);
     await withdrawTransfer(booker, transfer._id);
   }
-  await booker.save();
+  await saveDecisions(booker);
   const ids = transfersToDelete.map(({ _id }) => _id);
   await transfers(tx).deleteMany({ _id: { $in: ids } });
   const lastTransfer = batch[BATCH_SIZE - 1];

@@ -101,7 +101,8 @@ export function computeMissingRefund(
 }
 
 /**
- * Returns whether an operator has recorded that the refund was paid another way (`isKept`).
+ * Returns whether an operator has recorded that the refund was paid another way (`isKept`). Releases up to 1.8.0
+ * stored no refund with that decision, which may have meant that the money was kept, so none may be added.
  * Release 1.6.0 had no `isKept`. It set `isAccountedFor` both for that decision and when no refund was missing. So if
  * that flag is set although a refund is missing, an operator must have decided. `cancelledAt` is dropped in order to
  * calculate the missing refund as 1.6.0 did.

@@ -26,6 +26,7 @@ import {
 } from "../../documents/card-payments/model.ts";
 import type { RemoteDispute } from "../../documents/card-payments/provider.ts";
 import { payments, refunds } from "../../documents/card-payments/repository.ts";
+import { isBookedAsRefund, undoEstimatedReserve } from "./earlier-disputes.ts";
 import { recordCardReturn } from "./payer-items.ts";
 import { OFFSET_KEY_SUFFIX, requestOwedRefund } from "./refund.ts";
 import { savePayment } from "./settle.ts";
@@ -89,9 +90,7 @@ export async function settleDispute(
   } = payment;
   if (!remoteDispute || payment.status !== "succeeded" || !provider) return payment;
   await postFees(tx, payment, provider, remoteDispute);
-  // A lost dispute without `chargeback` comes from an earlier release, which has already booked it as a refund. So it
-  // is not booked again.
-  if (!chargeback && dispute === "lost") return payment;
+  if (isBookedAsRefund(payment)) return payment;
   await postBalanceChanges(tx, payment, provider, remoteDispute);
   const { kind, status } = remoteDispute;
   let currentPayment: DisputedPayment = {
@@ -144,32 +143,23 @@ const postFees = (
     }),
   );
 
-function postBalanceChanges(
+const postBalanceChanges = (
   tx: Tx<"billing">,
   payment: PaymentDoc,
   providerAccount: ProviderAccount,
   { changes }: RemoteDispute,
-) {
-  const { _id, dispute, chargeback, disputedAmount = 0 } = payment;
-  const reservedAmount = !chargeback && dispute === "opened" ? disputedAmount : 0;
-  const buildReleaseLines = (amount: number) => [
-    debit(getClearingAccount(providerAccount), amount),
-    credit(disputeReserve, amount),
-  ];
-  return postEntries(tx, [
-    // An earlier release moved the disputed amount to `dispute_reserve` in one entry of its own. Undo that entry,
-    // because the following entries book the payment provider's actual balance changes instead.
-    buildCardEntry(payment, `dispute.restated/${_id}`, buildReleaseLines(reservedAmount)),
-    ...changes.map(({ ref, amount, at }) =>
-      buildCardEntry(
-        payment,
-        `dispute.${amount < 0 ? "taken" : "given_back"}/${ref}`,
-        buildReleaseLines(amount),
-        at,
-      ),
-    ),
+) =>
+  postEntries(tx, [
+    ...undoEstimatedReserve(payment, providerAccount),
+    ...changes.map(({ ref, amount, at }) => {
+      const lines = [
+        debit(getClearingAccount(providerAccount), amount),
+        credit(disputeReserve, amount),
+      ];
+      const step = amount < 0 ? "taken" : "given_back";
+      return buildCardEntry(payment, `dispute.${step}/${ref}`, lines, at);
+    }),
   ]);
-}
 
 /**
  * Books the outcome of a dispute. For a lost dispute, the disputed money moves from the ledger account

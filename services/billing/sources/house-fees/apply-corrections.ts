@@ -7,6 +7,7 @@ import { type InvoiceDoc, toDiscardedDraft } from "../../documents/invoices/mode
 import { invoiceWords } from "../../documents/invoices/pdf/words.ts";
 import { invoices, saveInvoice } from "../../documents/invoices/repository.ts";
 import type { Correction } from "./corrections.ts";
+import { GUESS_FIELDS } from "./earlier-invoices.ts";
 import type { RunInvoices } from "./note-questions.ts";
 import { plans, type RunDoc, runs } from "./repository.ts";
 import { type BillingContext, buildDrafts, reviseRun } from "./run.ts";
@@ -83,7 +84,7 @@ async function saveAnswer(
       { _id },
       {
         $set: { granted, isDiscountConfirmed: true },
-        $unset: { mistake: "", undecidedNoteIds: "" },
+        $unset: GUESS_FIELDS,
       },
     );
 }

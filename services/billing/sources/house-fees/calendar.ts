@@ -16,6 +16,8 @@ export interface Span {
   to: string;
 }
 
+export const ALL_TIME: Span = { from: "0001-01-01", to: "9999-12-31" };
+
 const PERIOD_PATTERNS: Readonly<Record<Interval, RegExp>> = {
   month: /^\d{4}-(0[1-9]|1[0-2])$/,
   quarter: /^\d{4}-Q[1-4]$/,

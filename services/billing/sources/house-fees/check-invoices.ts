@@ -2,7 +2,8 @@
  * Compares fee invoices with the current records of who paid for each unit on which days, and at what price. This file
  * does not access the database.
  */
-import { countDays, type Span, subtractSpans } from "./calendar.ts";
+import { type Span, subtractSpans } from "./calendar.ts";
+import { getRoundingTolerance } from "./earlier-invoices.ts";
 import { type Holder, listHolderDays } from "./holders.ts";
 import { findChargedHolders } from "./identity.ts";
 import type { Charge, Pricing } from "./plan.ts";
@@ -79,9 +80,7 @@ export function isMispriced(
 ): boolean {
   const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
   const price = priceDays(unitId, period);
-  // Allows a rounding difference of one cent (minor unit) if the invoice covers only part of a period. In invoices of
-  // earlier releases, the period's amount is rounded before it is prorated.
-  const tolerance = countDays(period) < countDays(periodSpan) ? 1 : 0;
+  const tolerance = getRoundingTolerance(invoice, periodSpan);
   const confirmed = invoice.confirmedNotes ?? NO_CONFIRMED_NOTES;
   const charged = total - credited + rebate + confirmed.discount;
   return [0, credited - confirmed.amount, goodwill].every(

@@ -6,8 +6,8 @@ import { nameKey } from "#shared/text/name-key";
 import { type CheckedInvoice, checkPayers, isMispriced } from "./check-invoices.ts";
 import { hasNoLogin } from "./identity.ts";
 import { computeCharges, type PeriodCharges, type PlanDoc } from "./plan.ts";
-import { Rebates, type ReplacedInvoice, withReplacedInvoice } from "./rebates.ts";
-import type { BillableUnit, FeeInvoice } from "./unit-history.ts";
+import { Rebates, withReplacedInvoice } from "./rebates.ts";
+import type { BillableUnit, FeeInvoice, ReplacedInvoice } from "./unit-history.ts";
 
 export interface PlanPeriod {
   plan: PlanDoc;

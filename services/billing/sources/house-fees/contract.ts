@@ -110,9 +110,6 @@ const correctionParams = {
       },
     ),
   ),
-  askAllNotes: Type.Optional(
-    Type.Boolean({ deprecated: true, description: "Has no effect." }),
-  ),
 };
 
 export const feeActions = {

@@ -17,8 +17,8 @@ type HolderInput = NonNullable<
 const EMPTY_HOLDER = { payerId: null, name: null, address: null, from: null, to: null };
 
 /**
- * Returns the payers that a manager has entered for the unit. Earlier releases stored payers without an id, so a
- * missing id is derived from the payer's name.
+ * Returns the payers that a manager has entered for the unit. A payer without an id, such as one who has deleted
+ * their user account, gets one that is derived from their name.
  */
 export const listEnteredHolders = (
   unit: FeeUnitDoc | undefined,

@@ -1,7 +1,7 @@
 /**
  * Matches payer accounts and invoices to a unit's owners and tenants. Matching is by id. Names are compared only where
- * ids don't help: for data from earlier releases, and for a person who was deleted from a list and entered again. This
- * file does not access the database.
+ * ids don't help: for an invoice or an account without them, and for a person who was deleted from a list and entered
+ * again. This file does not access the database.
  */
 import { nameKey } from "#shared/text/name-key";
 import {

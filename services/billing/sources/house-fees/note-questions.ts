@@ -1,10 +1,10 @@
 /**
  * Finds the credit notes of a fee run for which no manager has said how much is a discount, and applies the answers to
- * the run's invoices. An answer replaces what earlier releases have guessed. This file does not access the database.
+ * the run's invoices. This file does not access the database.
  */
 import { NO_CONFIRMED_NOTES } from "./check-invoices.ts";
-import type { ReplacedInvoice } from "./rebates.ts";
-import type { CreditNote, FeeInvoice } from "./unit-history.ts";
+import { dropGuess, listGuessedInvoices } from "./earlier-invoices.ts";
+import type { CreditNote, FeeInvoice, ReplacedInvoice } from "./unit-history.ts";
 
 export interface RunInvoices {
   activeInvoices: readonly FeeInvoice[];
@@ -29,28 +29,6 @@ export const parseDiscounts = (discounts: readonly string[] = []): [string, numb
 
 export const toPayerKey = ({ unitId, accountId }: FeeInvoice): string =>
   `${unitId}/${accountId}`;
-
-/**
- * Returns those of a payer's replaced invoices whose discount rests on a guess, or none if every credit note has an
- * answer. In earlier releases, an answer could also cover the notes that its invoice had inherited, and was stored
- * only as a difference to the guess. So if any guess is replaced, that answer must be given again.
- * @param invoices the payer's replaced invoices, oldest first
- */
-function listGuessedInvoices(invoices: readonly ReplacedInvoice[]): ReplacedInvoice[] {
-  const inheritedNotes = invoices.map(
-    ({ isDiscountConfirmed, rebate }, index) =>
-      (isDiscountConfirmed && rebate && invoices[index - 1]?.notes) || [],
-  );
-  const answeredIds = inheritedNotes.flat().map(({ id }) => id);
-  const hasGuess = invoices.some(
-    ({ isDiscountConfirmed, ownNotes = [] }) =>
-      !isDiscountConfirmed && ownNotes.some(({ id }) => !answeredIds.includes(id)),
-  );
-  return invoices.filter(
-    ({ isDiscountConfirmed }, index) =>
-      hasGuess && (!isDiscountConfirmed || inheritedNotes[index]?.[0]),
-  );
-}
 
 /** Returns the invoice's fields after the manager has answered for `notes`. */
 function confirmNotes(
@@ -105,14 +83,12 @@ export function listNoteQuestions(
         ...active,
         ...confirmNotes(active, active.notes, discounts),
       })),
-      replacedInvoices: guessed.map(({ mistake: _, ...cancelled }) => {
-        const fields = confirmNotes(cancelled, cancelled.ownNotes, discounts);
-        // Release 1.3.0 stored a discount only as the rebate of the replacement, which is the first invoice here.
-        const legacyRebate =
-          cancelled._id === replaced[0]?._id ? (cancelled.rebate ?? 0) : 0;
-        const granted = legacyRebate + fields.confirmedNotes.discount;
-        return { ...cancelled, ...fields, granted, isDiscountConfirmed: true };
-      }),
+      replacedInvoices: guessed.map((cancelled) =>
+        dropGuess(
+          { ...cancelled, ...confirmNotes(cancelled, cancelled.ownNotes, discounts) },
+          replaced,
+        ),
+      ),
     };
     return [{ invoice, notes, answered }];
   });

@@ -3,84 +3,43 @@
  * discount from credit notes), and the day on which the ledger recorded the fee. This file does not access the
  * database.
  */
-import type { InvoiceDoc } from "../../documents/invoices/model.ts";
-import { countDays, intersect, type Span, subtractSpans } from "./calendar.ts";
+import { intersect, subtractSpans } from "./calendar.ts";
+import {
+  findUnrecordedDiscount,
+  hasGuessedRefund,
+  priceExcessRefund,
+} from "./earlier-invoices.ts";
 import { type Holder, listHolderDays } from "./holders.ts";
 import { findChargedHolders } from "./identity.ts";
 import type { Charge, Pricing } from "./plan.ts";
-import type { BillableUnit, CreditNote, FeeInvoice } from "./unit-history.ts";
-
-/** The discount that the credit notes of a fee invoice have granted to its payer. */
-export interface GrantedDiscount
-  extends Pick<InvoiceDoc, "mistake" | "isDiscountConfirmed"> {
-  granted: number;
-}
+import type {
+  BillableUnit,
+  FeeInvoice,
+  GrantedDiscount,
+  ReplacedInvoice,
+} from "./unit-history.ts";
 
 /**
  * Returns the discount that a wrong invoice passes on to the invoices that replace it. A credit note counts only with
  * the discount that a manager has confirmed.
  */
 export function findGrantedDiscount(
-  { unitId, accountId, number, rebate = 0, confirmedNotes }: FeeInvoice,
+  invoice: FeeInvoice,
   replacedInvoices: readonly ReplacedInvoice[],
 ): GrantedDiscount {
+  const { number, confirmedNotes } = invoice;
   if (number === null) return { granted: 0 };
-  // Release 1.3.0 did not store a discount on the replaced invoice. If no such invoice is found, the amount is taken
-  // from this invoice's rebate.
-  const hasPredecessor = replacedInvoices.some(
-    (replaced) => replaced.unitId === unitId && replaced.accountId === accountId,
-  );
   return {
-    granted: (hasPredecessor ? 0 : rebate) + (confirmedNotes?.discount ?? 0),
+    granted:
+      findUnrecordedDiscount(invoice, replacedInvoices) + (confirmedNotes?.discount ?? 0),
     ...(confirmedNotes && { isDiscountConfirmed: true }),
   };
 }
 
-export interface ReplacedInvoice extends FeeInvoice, GrantedDiscount {
-  /**
-   * The days for which this is the unit's latest cancelled invoice. Days that a newer cancelled invoice also covers are
-   * left out.
-   */
-  days: Span[];
-  /** The credit notes that the invoice had before it was cancelled, except `confirmedNotes`. */
-  ownNotes?: readonly CreditNote[];
+interface RebateEntry {
+  invoice: FeeInvoice;
+  grant: GrantedDiscount;
 }
-
-/** Returns the days of an invoice that its payer does not owe, for example the days after a sale. */
-function listRemovedDays(
-  { holders, joint: jointHolders = [], inUse }: BillableUnit,
-  invoice: FeeInvoice,
-): Span[] {
-  const payerDays = inUse
-    ? listHolderDays(findChargedHolders(invoice, [...holders, ...jointHolders]), inUse)
-    : [];
-  return subtractSpans(
-    invoice.period,
-    payerDays.map(({ days }) => days),
-  );
-}
-
-/**
- * Returns the price of the invoice's days that its payer does not owe.
- * @param price the price of all the invoice's days when it was credited. The credit note was based on that price, so it
- * is used even if the price has changed since.
- * @throws the errors of `priceDays`
- */
-function priceRemovedDays(
-  { priceDays }: Pricing,
-  unit: BillableUnit,
-  invoice: FeeInvoice,
-  price: number,
-): number {
-  const { unitId, period } = invoice;
-  const priceSpan = (days: Span): number =>
-    priceDays(unitId, period) === price
-      ? priceDays(unitId, days)
-      : Math.ceil((price * countDays(days)) / countDays(period));
-  return listRemovedDays(unit, invoice).reduce((sum, days) => sum + priceSpan(days), 0);
-}
-
-type RebateEntry = GrantedDiscount & { invoice: FeeInvoice };
 
 /**
  * Tracks the rebates of one period: the discounts that each payer was granted, minus what their invoices have already
@@ -98,26 +57,15 @@ export class Rebates {
   ) {
     this.#pricing = pricing;
     this.#units = new Map(pricing.units.map((unit) => [unit.unitId, unit]));
-    for (const invoice of replacedInvoices) this.add(invoice, invoice.granted, invoice);
-    for (const invoice of activeInvoices) this.add(invoice, -(invoice.rebate ?? 0));
+    for (const invoice of replacedInvoices) this.add(invoice, invoice);
+    for (const invoice of activeInvoices)
+      this.add(invoice, { granted: -(invoice.rebate ?? 0) });
   }
 
-  add(
-    invoice: FeeInvoice,
-    granted: number,
-    { mistake, isDiscountConfirmed }: Partial<GrantedDiscount> = {},
-  ): void {
-    const { unitId } = invoice;
-    if (granted !== 0 || mistake || invoice.confirmedNotes)
-      this.#entries.set(unitId, [
-        ...(this.#entries.get(unitId) ?? []),
-        {
-          invoice,
-          granted,
-          ...(mistake && { mistake }),
-          ...(isDiscountConfirmed && { isDiscountConfirmed }),
-        },
-      ]);
+  add(invoice: FeeInvoice, grant: GrantedDiscount): void {
+    if (grant.granted === 0 && !invoice.confirmedNotes && !hasGuessedRefund(grant))
+      return;
+    this.#entries.getOrInsert(invoice.unitId, []).push({ invoice, grant });
   }
 
   /**
@@ -129,9 +77,7 @@ export class Rebates {
     const unit = this.#units.get(unitId);
     if (!unit) return false;
     const payerEntries = this.#findEntries(unit, holder);
-    const confirmed = payerEntries.filter(
-      ({ isDiscountConfirmed }) => isDiscountConfirmed,
-    );
+    const confirmed = payerEntries.filter(({ grant }) => grant.isDiscountConfirmed);
     if (confirmed.length === 0) return false;
     const remaining = this.#sumRemaining(unit, payerEntries);
     const hasReplacedGuess = confirmed.some(({ invoice }) => invoice.confirmedNotes);
@@ -159,24 +105,17 @@ export class Rebates {
       const payerEntries = this.#findEntries(unit, holder);
       const rebate = Math.min(amount, this.#sumRemaining(unit, payerEntries));
       if (!payerEntries[0] || rebate <= 0) return charge;
-      this.add(payerEntries[0].invoice, -rebate);
+      this.add(payerEntries[0].invoice, { granted: -rebate });
       return rebate === amount ? [] : { ...charge, amount: amount - rebate, rebate };
     });
   }
 
   #sumRemaining(unit: BillableUnit, entries: readonly RebateEntry[]): number {
-    let remaining = 0;
-    for (const { invoice, granted, mistake } of entries) {
-      remaining += granted;
-      // If a credit note for days that the payer doesn't owe exceeds the price of these days, the payer keeps the
-      // excess. For example, a note of €230 for days that cost €210 leaves a rebate of €20.
-      if (mistake)
-        remaining += Math.max(
-          0,
-          mistake.amount - priceRemovedDays(this.#pricing, unit, invoice, mistake.price),
-        );
-    }
-    return remaining;
+    return entries.reduce(
+      (sum, { invoice, grant }) =>
+        sum + grant.granted + priceExcessRefund(this.#pricing, unit, invoice, grant),
+      0,
+    );
   }
 }
 

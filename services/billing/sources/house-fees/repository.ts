@@ -10,11 +10,11 @@ import type { History } from "#shared/value-history";
 import { findOwedSince, type InvoiceDoc } from "../../documents/invoices/model.ts";
 import { invoices } from "../../documents/invoices/repository.ts";
 import { subtractSpans } from "./calendar.ts";
+import { GUESS_FIELDS } from "./earlier-invoices.ts";
 import type { Holder } from "./holders.ts";
 import type { PeriodCharges, PlanDoc } from "./plan.ts";
-import type { ReplacedInvoice } from "./rebates.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
-import type { CreditNote, FeeInvoice } from "./unit-history.ts";
+import type { CreditNote, FeeInvoice, ReplacedInvoice } from "./unit-history.ts";
 
 export const RUNS = "charge_runs";
 export const FEE_UNITS = "fee_units";
@@ -76,10 +76,9 @@ const FEE_INVOICE_FIELDS = {
   issuedAt: 1,
   owedSince: 1,
   createdAt: 1,
-  mistake: 1,
   isDiscountConfirmed: 1,
-  undecidedNoteIds: 1,
   confirmedNotes: 1,
+  ...GUESS_FIELDS,
 };
 
 /** Loads a run's matching invoices, oldest first. They are sorted here, so that MongoDB doesn't scan the `_id` index. */
@@ -186,9 +185,6 @@ export async function loadReplacedInvoices(
         : toFeeInvoice(invoice).map((feeInvoice) => ({
             ...feeInvoice,
             granted,
-            notes: (invoice.undecidedNoteIds ? notes : [])
-              .filter(({ _id }) => invoice.undecidedNoteIds?.includes(_id))
-              .map(toNote),
             // The last credit note is the one with which the correction has cancelled the invoice.
             ownNotes: omitConfirmed(
               byInvoice.get(invoice._id)?.slice(0, -1) ?? [],

@@ -16,17 +16,10 @@ export type FeeUnitChange = { unitId: string } & Partial<
   Pick<FeeUnitDoc, Measure | "holders">
 >;
 
-/**
- * Returns the history of a unit's share or area. A history that doesn't end in the current value is ignored, because an
- * earlier release has then stored the value without updating the history.
- */
-export function getMeasureHistory(
+export const getMeasureHistory = (
   unit: FeeUnitDoc | undefined,
   name: Measure,
-): History<number | null> {
-  const [value, history] = [unit?.[name] ?? null, unit?.history?.[name]];
-  return history && getLatestValue(history) === value ? history : createHistory(value);
-}
+): History<number | null> => unit?.history?.[name] ?? createHistory(unit?.[name] ?? null);
 
 /**
  * Saves changes to the shares, areas and payers of units.

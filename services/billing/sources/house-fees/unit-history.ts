@@ -86,8 +86,8 @@ export function splitIntoSegments(
       ({ period }) => period.from,
     );
     if (from !== null) return from;
-    // An added unit counts from the day on which it was entered, or from its first invoiced day if that is earlier.
-    // Invoices of earlier releases can cover periods before the unit was entered, and they must stay valid.
+    // An added unit counts from the day on which it was entered, or from its first invoiced day if that is earlier, so
+    // that its invoices stay valid.
     if (isAdded && !isSplitByShares) return [enteredOn, ...invoicedStarts].sort()[0];
     if (isAdded && invoicedStarts.length > 0) return "";
     if (isSplitByShares || invoicedStarts.length > 0) return getStartDay(change);
@@ -185,8 +185,7 @@ export function withDaysInUse(
 
 /**
  * Returns the payers who have an invoice for the unit, but have since been deleted from the unit's residents. Deleting
- * a person doesn't cancel their debt, so they remain the payer for invoiced days that nobody else pays for. In data of
- * earlier releases, a removed unit has no residents at all.
+ * a person doesn't cancel their debt, so they remain the payer for invoiced days that nobody else pays for.
  */
 function listDeletedHolders(
   { holders, joint: jointHolders = [], isRetired }: BillableUnit,
@@ -265,13 +264,25 @@ export interface FeeInvoice extends InvoiceAddressee {
   confirmedNotes?: InvoiceDoc["confirmedNotes"] | undefined;
   /** The sum of the `notes` that are not marked as a mistake. */
   goodwill?: number;
-  /**
-   * The invoice's credit notes, except `confirmedNotes`. For a replaced invoice, these are only the notes for which no
-   * manager has said whether they are a discount.
-   */
+  /** The credit notes of an invoice that is not replaced, except `confirmedNotes`. */
   notes?: readonly CreditNote[];
   rebate?: number;
   createdAt?: Date;
   /** When these days were first invoiced. For a replacement, this is when the replaced invoice was issued. */
   issuedAt?: Date | null;
+}
+
+/** The discount that the credit notes of a fee invoice have granted to its payer. */
+export interface GrantedDiscount extends Pick<InvoiceDoc, "isDiscountConfirmed"> {
+  granted: number;
+}
+
+export interface ReplacedInvoice extends FeeInvoice, GrantedDiscount {
+  /**
+   * The days for which this is the unit's latest cancelled invoice. Days that a newer cancelled invoice also covers are
+   * left out.
+   */
+  days: Span[];
+  /** The credit notes that the invoice had before it was cancelled, except `confirmedNotes`. */
+  ownNotes?: readonly CreditNote[];
 }

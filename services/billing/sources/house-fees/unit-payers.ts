@@ -3,7 +3,8 @@
  * invoices, or from a list that a manager has entered. This file does not access the database.
  */
 import { nameKey } from "#shared/text/name-key";
-import { dayBefore, type Span, subtractSpans } from "./calendar.ts";
+import { ALL_TIME, dayBefore } from "./calendar.ts";
+import { listHoldersFromInvoices } from "./earlier-invoices.ts";
 import type { EnteredHolder } from "./entered-holders.ts";
 import {
   computeHolders,
@@ -42,8 +43,6 @@ export interface Payers {
   holders: Holder[];
   joint: Holder[];
 }
-
-const ALL_TIME: Span = { from: "0001-01-01", to: "9999-12-31" };
 
 const toHolder = (occupant: Occupant): Holder => ({
   ...toPayer(occupant),
@@ -140,50 +139,6 @@ function separateSellers(
     },
     wasCharged,
   );
-}
-
-/**
- * Reconstructs the payers of a removed unit from its invoices, because a removed unit has no residents in data of
- * releases up to 1.2.0. The last invoiced owner is assumed to pay until the unit's removal. The last invoiced tenant is
- * assumed to do so only if no later period was invoiced before the removal.
- */
-function listHoldersFromInvoices(
-  { holders, joint: jointHolders }: Payers,
-  fees: readonly PastDebt[],
-  removedAt: string,
-): Holder[] {
-  const payerPeriods: { fee: PastDebt; days: Span }[] = [];
-  for (const fee of fees) {
-    const lastPeriod = payerPeriods.at(-1);
-    if (lastPeriod?.fee.accountId !== fee.accountId)
-      payerPeriods.push({ fee, days: { ...fee.days } });
-    else if (fee.days.to > lastPeriod.days.to)
-      Object.assign(lastPeriod, { fee, days: { ...lastPeriod.days, to: fee.days.to } });
-  }
-  const assignedDays = holders.map(({ from, to }) => ({
-    from: from ?? ALL_TIME.from,
-    to: to ?? ALL_TIME.to,
-  }));
-  return payerPeriods.flatMap(({ fee, days }, index) => {
-    const { payerId, accountId, buyer, payer, nextChargeAt = removedAt } = fee;
-    if (findChargedHolders(fee, [...holders, ...jointHolders]).length > 0) return [];
-    const isOpenEnded =
-      index === payerPeriods.length - 1 &&
-      (payer === "owner" || nextChargeAt >= removedAt);
-    const unassignedDays = subtractSpans(
-      isOpenEnded ? { ...days, to: ALL_TIME.to } : days,
-      assignedDays,
-    );
-    assignedDays.push(...unassignedDays);
-    return unassignedDays.map(({ from, to }) => ({
-      payerId,
-      name: buyer.name,
-      address: null,
-      accountIds: [accountId],
-      from,
-      to: to === ALL_TIME.to ? null : to,
-    }));
-  });
 }
 
 const isSamePerson = (a: Holder, b: Holder): boolean =>

@@ -14,6 +14,18 @@ export const isBankDebit = (buildingId: string, lines: readonly Line[]): boolean
   lines.some(({ account, amount }) => account === outgoing(buildingId) && amount > 0) &&
   !lines.some(({ account }) => account.startsWith("payable:"));
 
+/**
+ * Builds the filter for the postings on the ledger account `outgoing` since the bill's job was ordered, without the
+ * costs of bills and the payouts by hand. That leaves the bank debits (positive) and the settlements of bills
+ * (negative), so their sum is the debited money that no bill has claimed yet.
+ */
+export const buildDebitFilter = ({ buildingId, currency, orderedOn }: BillDoc) => ({
+  account: outgoing(buildingId),
+  currency,
+  day: { $gte: orderedOn },
+  cause: { $not: /^(job\.cost|payout)\// },
+});
+
 /** Returns the references of bills in a bank transfer's text. A bank may have added spaces to a reference. */
 export const listBillReferences = (text: string): string[] =>
   text

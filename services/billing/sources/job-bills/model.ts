@@ -21,11 +21,11 @@ export interface BillDoc extends ResourceDoc {
   /** The service provider's user id, or null if they have deleted their user account. */
   providerUserId: string | null;
   title: string;
-  /** The start of the work, in ISO 8601. Absent in bills from releases up to 2.0.0. */
+  /** The start of the work, in ISO 8601. */
   startsAt?: string;
   status: StateOf<typeof billStates>;
   amount: number;
-  /** The agreed price, before any decision or cancellation. Absent in bills from releases up to 1.9.0. */
+  /** The agreed price, before any decision or cancellation. */
   price?: number;
   isDisputed?: boolean;
   /** What the building has paid beyond `amount`, until it is repaid or written off. */

@@ -26,7 +26,7 @@ export interface EarningDoc {
   providerUserId: string | null;
   buildingId: string;
   title: string;
-  /** The start of the work, in ISO 8601. Absent in earnings from releases up to 2.0.0. */
+  /** The start of the work, in ISO 8601. */
   startsAt?: string;
   currency: string;
   /** The customer's payment, less refunds. */

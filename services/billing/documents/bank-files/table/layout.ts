@@ -13,10 +13,7 @@ const KEY_COLUMNS = [
   "text",
 ];
 
-/**
- * Marks the layouts of release 2.0.0 and later. Transfers of earlier releases have less of a payment's text from the
- * same columns, and so have other keys. Nodes of 1.9.0 see another layout here, and reject an overlapping file.
- */
+/** The version of the way in which tables are read. The same columns give other keys in another version. */
 export const LAYOUT_PREFIX = "v2 ";
 
 export const describeLayout = ({ columns }: TableReport): string =>

@@ -129,7 +129,6 @@ async function recordPaidOtherwise(
     lacksEarning(payment, paymentUse, await earnings(tx).findOne({ paymentId: _id }));
   if (!isAboutEarning && !isAboutRefund) throw new NoRefundDueError();
   if (isAboutEarning) await recordPayoutByHand(tx, payment, paymentUse);
-  // Releases up to 1.8.0 recorded no refund for this decision. It may have meant that the money was kept, so it stays.
   else if (!isRefundDecided) await recordRefundPaidOtherwise(tx, payment, missingAmount);
   await payments(tx).updateOne(
     { _id },

@@ -26,8 +26,7 @@ function warnOfDispute({ _id, dispute, chargeback }: PaymentDoc): { warning?: st
       warning:
         "The payment is disputed. If the payer wins, a refund by bank pays them twice, so wait for the decision.",
     };
-  // In data of release 1.7.0, a lost dispute can be booked as a loss although the refund had failed. The next poll
-  // corrects that.
+  // A lost dispute stays booked as a loss until the next poll offsets the failed refund.
   return chargeback?.writtenOff
     ? {
         warning: `The payer has got this money through a dispute. Don't pay it by bank, but run "billing look ${_id}".`,
