@@ -1,10 +1,10 @@
 import type { Db } from "mongodb";
 import { makeIndexes } from "#backbone/support";
+import { ensureAttemptIndexes } from "#shared/access/attempt-limits";
 import { deputies } from "./deputies/deputy.ts";
 import { staffInvitations } from "./invitations/staff-invitations.ts";
 import { challenges, passkeys } from "./passkeys/passkeys.ts";
 import { sessions, users } from "./repository.ts";
-import { attemptCounters } from "./sessions/attempt-limits.ts";
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -34,6 +34,6 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { id: 1 }, unique: true },
     ]),
     makeIndexes(challenges(db), [{ key: { expiresAt: 1 }, expireAfterSeconds: 0 }]),
-    makeIndexes(attemptCounters(db), [{ key: { until: 1 }, expireAfterSeconds: 0 }]),
+    ensureAttemptIndexes(db),
   ]);
 }

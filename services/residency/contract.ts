@@ -68,7 +68,7 @@ export const residency = defineContract({
     afterDeletion:
       "An owner's or tenant's name, flat and dates stay on the contact list, without their e-mail address and phone number, until a manager deletes the entry. A retired flat keeps these entries. Apart from that, only the fact that somebody lived in a unit stays, with the dates but without the name.",
     expires: {
-      code_attempts: { what: "attempts to enter codes", period: "15 minutes" },
+      tries: { what: "wrong join codes", period: "15 minutes" },
       removals: {
         what: "the contact list of a removed flat, so that the removal can be undone",
         period: "30 days",

@@ -110,17 +110,6 @@ export interface CodeDoc {
   createdBy?: string;
   createdAt: Date;
 }
-/**
- * An attempt to use a join code, which is stored to limit guessing. It is deleted at once unless the code was wrong,
- * and otherwise by a TTL index.
- */
-export interface CodeAttemptDoc {
-  _id: string;
-  userId: string;
-  /** The client's IP address. It is absent for internal calls. */
-  ip?: string;
-  at: Date;
-}
 export type ResidencyStatus = StateOf<typeof residencyStates>;
 export type Relation = "owner" | "tenant" | "family";
 export type VerificationMethod = "code" | "contact" | "review";

@@ -2,6 +2,7 @@ import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { earlier, NotFoundError, newId, VersionMismatchError } from "#backbone/basics";
 import { isDuplicateKey, makeIndexes } from "#backbone/support";
+import { ensureAttemptIndexes } from "#shared/access/attempt-limits";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
 import { type ContactDoc, contactKey, VOUCHED_FILTER } from "./contacts/contacts.ts";
@@ -17,7 +18,6 @@ import {
 import {
   ACCOUNT_DELETED,
   type BuildingDoc,
-  type CodeAttemptDoc,
   type CodeDoc,
   hashCode,
   type ResidencyDoc,
@@ -37,7 +37,6 @@ export const RESIDENCIES = "residencies";
 export const units = declareCollection<UnitDoc>(UNITS);
 export const buildings = declareCollection<BuildingDoc>(BUILDINGS);
 export const codes = declareCollection<CodeDoc>("codes");
-export const codeAttempts = declareCollection<CodeAttemptDoc>("code_attempts");
 export const contacts = declareCollection<ContactDoc>(CONTACTS);
 export const residencies = declareCollection<ResidencyDoc>(RESIDENCIES);
 
@@ -55,7 +54,6 @@ export const retirementSnapshots = declareCollection<RetirementSnapshotDoc>("rem
 
 export const PARTNER_REQUEST_FILTER = { "partnerRequest.email": { $gt: "" } };
 
-export const CODE_ATTEMPTS_WINDOW_S = 900;
 const SNAPSHOT_TTL_S = 30 * 86_400;
 
 export async function ensureIndexes(db: Db): Promise<void> {
@@ -97,11 +95,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { codeHash: 1 } },
       { key: { createdBy: 1 }, sparse: true },
     ]),
-    makeIndexes(codeAttempts(db), [
-      { key: { userId: 1, at: 1 } },
-      { key: { ip: 1, at: 1 } },
-      { key: { at: 1 }, expireAfterSeconds: CODE_ATTEMPTS_WINDOW_S },
-    ]),
+    ensureAttemptIndexes(db),
     residencies(db).createIndexes([
       { key: { live: 1 }, unique: true, sparse: true },
       { key: { userId: 1, _id: -1 } },

@@ -5,11 +5,12 @@
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import { generateSecret, generateURI, verify } from "otplib";
+import { checkWithLimits } from "#shared/access/attempt-limits";
 import { normalizeTypedCode } from "#shared/formats/typed-code";
 import { SecondFactorNeededError, SecondFactorWrongError } from "../errors.ts";
 import type { SecondFactor, UserDoc } from "../model.ts";
 import { users } from "../repository.ts";
-import { checkWithLimits, codeLimits } from "../sessions/attempt-limits.ts";
+import { codeLimits } from "../sessions/limits.ts";
 import type { Sealer } from "./sealer.ts";
 
 const RECOVERY_CODE_COUNT = 10;

@@ -7,7 +7,7 @@ import { publishSecurityChanged } from "../events.ts";
 import type { UserDoc } from "../model.ts";
 import { passkeys } from "../passkeys/passkeys.ts";
 import { changeUser, sessions } from "../repository.ts";
-import { resetLoginAttempts } from "./attempt-limits.ts";
+import { resetLoginAttempts } from "./limits.ts";
 
 /** `links` are the mailed links that reset the password or change the address. */
 type Target = "sessions" | "push" | "links" | "passkeys" | "lockout";

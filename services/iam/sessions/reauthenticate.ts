@@ -1,5 +1,6 @@
 /** Asks for the password again before a sensitive change, so that a stolen session is not enough to make the change. */
 
+import { checkWithLimits } from "#shared/access/attempt-limits";
 import type { ActionName } from "#shared/contract";
 import type { ActionContext } from "#shared/domain/implement";
 import { SessionEndedError, WrongPasswordError } from "../errors.ts";
@@ -7,7 +8,7 @@ import type { UserDoc } from "../model.ts";
 import { passwordMatches } from "../passwords/hash.ts";
 import { findUser } from "../repository.ts";
 import { checkSecondFactor } from "../second-factor/codes.ts";
-import { checkWithLimits, loginLimits } from "./attempt-limits.ts";
+import { loginLimits } from "./limits.ts";
 
 type Context = Pick<
   ActionContext<Extract<ActionName, `iam.${string}`>>,

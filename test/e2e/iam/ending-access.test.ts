@@ -1,12 +1,10 @@
 /** Tests which ways into an account each event ends, and the e-mails that announce lasting changes. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
+import { attemptCounters } from "#shared/access/attempt-limits";
 import { resetLogin } from "../../../services/iam/accounts/admin-commands.ts";
 import { hashPassword } from "../../../services/iam/passwords/hash.ts";
-import {
-  attemptCounters,
-  loginLimits,
-} from "../../../services/iam/sessions/attempt-limits.ts";
+import { loginLimits } from "../../../services/iam/sessions/limits.ts";
 import { Authenticator } from "../../support/authenticator.ts";
 import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -2,13 +2,13 @@
 import { describe, expect, it } from "@jest/globals";
 import { ERASED, SECOND_ERASURE_DELAY_MS } from "#backbone/support";
 import { listDatabases } from "#harness/databases";
+import { WINDOW_MS } from "#shared/access/attempt-limits";
 import type { Contract } from "#shared/contract";
 import { BACKBONE_RETENTION } from "#shared/domain/retention";
 import { contracts } from "../../../services/contracts.ts";
 import { STAFF_INVITATION_TTL_MS } from "../../../services/iam/invitations/staff-invitations.ts";
 import { SESSION_TTL_MS } from "../../../services/iam/model.ts";
 import { CHALLENGE_TTL_MS } from "../../../services/iam/passkeys/passkeys.ts";
-import { WINDOW_MS } from "../../../services/iam/sessions/attempt-limits.ts";
 import { doBusiness, names } from "../../support/fixtures/canary-business.ts";
 import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

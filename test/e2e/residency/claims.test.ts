@@ -249,9 +249,10 @@ describe("access codes", () => {
     const good = await newCode(home.unitId);
     const guess = (code: string) => rest.as(bob).post("/residencies", { code });
     const wrong = (n: number) => guess(`WRONGCODE${n}`);
-    const answers = await Promise.all(Array.from({ length: 30 }, (_, n) => wrong(n)));
-    // Concurrent guesses may count as fewer than the ten allowed tries, so these sequential guesses use up the rest.
-    for (let n = 30; n < 41; n++) answers.push(await wrong(n));
+    const answers = [await wrong(30)];
+    // A right code in between must not reset the count.
+    await rest.ok(201, guess(await newCode(await newUnit("Spare"))));
+    answers.push(...(await Promise.all(Array.from({ length: 30 }, (_, n) => wrong(n)))));
     const codes = answers.map(({ body }) => body.code);
     expect(new Set(codes)).toEqual(new Set(["CODE_INVALID", "TOO_MANY_CODES"]));
     expect(codes.filter((code) => code === "CODE_INVALID")).toHaveLength(10);

@@ -4,6 +4,7 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS, newId } from "#backbone/basics";
+import { attemptCounters } from "#shared/access/attempt-limits";
 import { makeAdmin, resetLogin } from "../../../services/iam/accounts/admin-commands.ts";
 import {
   ensureFirstAdmin,
@@ -12,10 +13,7 @@ import {
 import schema from "../../../services/iam/iam.service.ts";
 import { hashPassword } from "../../../services/iam/passwords/hash.ts";
 import { findUserByEmail, users } from "../../../services/iam/repository.ts";
-import {
-  attemptCounters,
-  loginLimits,
-} from "../../../services/iam/sessions/attempt-limits.ts";
+import { loginLimits } from "../../../services/iam/sessions/limits.ts";
 import { residentVerified } from "../../support/services/events.ts";
 import { setUpService } from "../../support/services/service.ts";
 

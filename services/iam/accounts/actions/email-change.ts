@@ -1,6 +1,7 @@
 import type { Tx } from "#backbone";
 import { later, newId } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
+import { countAttempt } from "#shared/access/attempt-limits";
 import { implement } from "#shared/domain/implement";
 import {
   EmailTakenError,
@@ -16,8 +17,8 @@ import {
 import type { EmailChange, UserDoc } from "../../model.ts";
 import { createUnusableHash } from "../../passwords/hash.ts";
 import { changeUser, findUser, users } from "../../repository.ts";
-import { countAttempt, emailChangeLimit } from "../../sessions/attempt-limits.ts";
 import { endAccess } from "../../sessions/end-access.ts";
+import { emailChangeLimit } from "../../sessions/limits.ts";
 import { reauthenticate } from "../../sessions/reauthenticate.ts";
 import {
   type AddressKind,

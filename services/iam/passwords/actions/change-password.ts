@@ -1,9 +1,10 @@
+import { checkWithLimits } from "#shared/access/attempt-limits";
 import { implement } from "#shared/domain/implement";
 import { SessionEndedError, WrongPasswordError } from "../../errors.ts";
 import { withPassword } from "../../model.ts";
 import { findUser } from "../../repository.ts";
-import { checkWithLimits, loginLimits } from "../../sessions/attempt-limits.ts";
 import { endAccess } from "../../sessions/end-access.ts";
+import { loginLimits } from "../../sessions/limits.ts";
 import { hashPassword, passwordMatches } from "../hash.ts";
 import { checkPassword } from "../strength.ts";
 

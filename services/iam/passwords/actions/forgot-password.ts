@@ -1,6 +1,7 @@
+import { countAttempt } from "#shared/access/attempt-limits";
 import { implement } from "#shared/domain/implement";
 import { TooManyTriesError } from "../../errors.ts";
-import { countAttempt, resetLimit } from "../../sessions/attempt-limits.ts";
+import { resetLimit } from "../../sessions/limits.ts";
 import { RESET_JOB } from "../reset.ts";
 
 /**

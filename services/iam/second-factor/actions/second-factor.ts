@@ -1,4 +1,5 @@
 import type { Tx } from "#backbone";
+import { checkWithLimits } from "#shared/access/attempt-limits";
 import { implement } from "#shared/domain/implement";
 import {
   OwnSecondFactorError,
@@ -8,8 +9,8 @@ import {
 import { publishSecondFactor, publishSecurityChanged } from "../../events.ts";
 import { needsSecondFactor, type SecondFactor, type UserDoc } from "../../model.ts";
 import { changeUser, findUser, sessions } from "../../repository.ts";
-import { checkWithLimits, codeLimits } from "../../sessions/attempt-limits.ts";
 import { endAccess } from "../../sessions/end-access.ts";
+import { codeLimits } from "../../sessions/limits.ts";
 import { reauthenticate } from "../../sessions/reauthenticate.ts";
 import { buildOtpUri, newRecoveryCodes, newSecret, verifyTotpCode } from "../codes.ts";
 

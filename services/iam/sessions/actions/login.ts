@@ -1,10 +1,11 @@
+import { checkWithLimits } from "#shared/access/attempt-limits";
 import { implement } from "#shared/domain/implement";
 import { canonicalEmail } from "#shared/formats/email";
 import { WrongCredentialsError } from "../../errors.ts";
 import { hashPassword, matchPassword } from "../../passwords/hash.ts";
 import { findUserByEmail, renewHash } from "../../repository.ts";
 import { checkSecondFactor } from "../../second-factor/codes.ts";
-import { checkWithLimits, loginLimits } from "../attempt-limits.ts";
+import { loginLimits } from "../limits.ts";
 import { openSession } from "../open-session.ts";
 
 export const login = implement("iam.login", async (context) => {
