@@ -11,9 +11,7 @@ export default function ConfirmEmail(): VNode {
   const [needsLogin, setNeedsLogin] = useState(false);
   async function confirm(token: string): Promise<string> {
     try {
-      // A node of 1.9.0 asks for the login only if it gets `requireLogin`.
-      const body = { token, requireLogin: true };
-      const { waitingFor } = await api.post("/auth/confirm-email", { body });
+      const { waitingFor } = await api.post("/auth/confirm-email", { body: { token } });
       if (waitingFor === null) return t.addressChanged;
       return waitingFor === "old" ? t.openOld : t.openNew;
     } catch (error) {

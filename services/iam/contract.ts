@@ -123,11 +123,6 @@ export const iam = defineContract({
       access: "public",
       params: {
         email: Email,
-        password: Type.Optional({
-          ...Password,
-          deprecated: true,
-          description: "Has no effect. Send the password with the mailed token.",
-        }),
         displayName: Type.Optional(
           described(DisplayName, "The default is the part of the address before the @."),
         ),

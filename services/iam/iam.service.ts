@@ -12,6 +12,7 @@ import { onProviderUpdated } from "./handlers/on-provider-updated.ts";
 import { onResident } from "./handlers/on-resident.ts";
 import { ensureIndexes } from "./indexes.ts";
 import { checkTermJob, scheduleTermChecks } from "./migrations/check-terms.ts";
+import { completeAccounts, completeSessions } from "./migrations/complete-accounts.ts";
 import { deleteOrphanedInvitations } from "./migrations/delete-orphaned-invitations.ts";
 import { lowercaseRoleBuildingIds } from "./migrations/lowercase-building-ids.ts";
 import { removeOverwrittenPasswords } from "./migrations/remove-overwritten-passwords.ts";
@@ -27,6 +28,8 @@ export default domain(iam, {
     removeOverwrittenPasswords,
     scheduleTermChecks,
     scheduleRetiredBuildings,
+    completeAccounts,
+    completeSessions,
   ],
   prepare: ensureFirstAdmin,
   deps: createDeps,

@@ -33,7 +33,7 @@ export interface EmailChange {
   email: string;
   confirmed: ("old" | "new")[];
   /** True if an administrator has started the change, and not the account's owner. */
-  isByAdmin?: boolean;
+  isByAdmin: boolean;
   expiresAt: Date;
 }
 
@@ -41,18 +41,13 @@ export interface UserDoc {
   _id: string;
   /** The e-mail address in lower case. It is unique among all accounts. */
   email: string;
-  /** An account without a password has a hash that nothing matches (see `createUnusableHash`). */
+  /** An account without a password, such as every unverified one, has a hash that nothing matches. */
   passwordHash: string;
   displayName: string;
   phone: string | null;
   locale: string;
   timeZone: string;
   emailVerifiedAt: Date | null;
-  /**
-   * The id that a verification token must contain. Only accounts of releases up to 1.7.0 have it, if their password was
-   * overwritten while they were unverified.
-   */
-  registrationId?: string;
   /** The account's authenticator app. If it is null or absent, the password alone is enough to log in. */
   secondFactor?: SecondFactor | null;
   /**
@@ -64,11 +59,6 @@ export interface UserDoc {
   emailChange?: EmailChange | null;
   /** When the user was last told by e-mail that somebody had registered their address again. */
   registeredAgainAt?: Date;
-  /**
-   * What accounts of releases up to 1.7.0 have instead of `registeredAgainAt`. In an unverified account, it shows that
-   * the password was overwritten.
-   */
-  repeatedAt?: Date;
   roles: RoleGrant[];
   residencies: ResidencyCopy[];
   /** A number that every access token contains. Increasing it invalidates all of the user's access tokens. */
@@ -111,8 +101,8 @@ export const newUser = (id: string, registration: Registration, now: Date): User
 export interface SessionDoc {
   _id: string;
   userId: string;
-  /** The account's `sessionVersion` at the time of the login. Sessions from earlier releases don't have the field. */
-  sessionVersion?: number;
+  /** The account's `sessionVersion` at the time of the login. */
+  sessionVersion: number;
   /** The SHA-256 hash of the current refresh token. */
   tokenHash: string;
   /**
@@ -130,11 +120,8 @@ export interface SessionDoc {
   device?: string;
   /** The IP address from which the user logged in. */
   ip?: string;
-  /**
-   * True if the login gave only a password, and the session has not set up a second factor since. Sessions from earlier
-   * releases don't have the field, and keep their rights.
-   */
-  isPasswordOnly?: boolean;
+  /** True if the login gave only a password, and the session has not set up a second factor since. */
+  isPasswordOnly: boolean;
 }
 
 /** How long a refresh token still works after its first use, so that a client can retry if the response was lost. */

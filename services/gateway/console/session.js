@@ -5,8 +5,6 @@
 
 const STORAGE_KEY = "residents.console.role";
 const PENDING_LOGOUT_KEY = "residents.console.logout";
-// Earlier releases stored the tokens under this key, where any script of the site could read them.
-localStorage.removeItem("residents.console.session");
 
 /**
  * The end of this tab's queue of tasks. It is the fallback if the browser offers no Web Locks, as on plain HTTP outside

@@ -9,7 +9,7 @@ import {
   publishSecondFactor,
 } from "../events.ts";
 import { buildRoleGrant, isAdminGrant, withPassword } from "../model.ts";
-import { hasOwnPassword } from "../passwords/hash.ts";
+import { hasPassword } from "../passwords/hash.ts";
 import { users } from "../repository.ts";
 import { endAccess } from "../sessions/end-access.ts";
 import { ADMIN_PROFILE } from "./first-admin.ts";
@@ -50,7 +50,7 @@ export async function resetLogin(
 ): Promise<"reset" | "unknown"> {
   const existingUser = await users(tx).findOne({ email });
   if (!existingUser) return "unknown";
-  const cause = hasOwnPassword(existingUser) ? "operator_reset" : "first_password";
+  const cause = hasPassword(existingUser) ? "operator_reset" : "first_password";
   const updatedUser = await endAccess(tx, existingUser._id, cause, (user) => ({
     ...withPassword(passwordHash),
     emailVerifiedAt: user.emailVerifiedAt ?? tx.now,

@@ -150,12 +150,7 @@ export const accountActions = {
     summary:
       "Confirm a change of the e-mail address with one of the two mailed tokens. It needs the access token of that account, unless an administrator has started the change",
     access: "public",
-    params: {
-      token: MailedToken,
-      requireLogin: Type.Optional(
-        Type.Boolean({ deprecated: true, description: "Has no effect." }),
-      ),
-    },
+    params: { token: MailedToken },
     result: Type.Object({
       changed: Type.Boolean(),
       waitingFor: nullable(oneOf("old", "new")),

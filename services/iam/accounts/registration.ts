@@ -13,7 +13,7 @@ import {
   publishUpdated,
 } from "../events.ts";
 import { newUser, type Registration, type UserDoc } from "../model.ts";
-import { createUnusableHash, hasPassword } from "../passwords/hash.ts";
+import { hasPassword } from "../passwords/hash.ts";
 import { changeUser, insertUser, users } from "../repository.ts";
 import { endAccess } from "../sessions/end-access.ts";
 
@@ -31,9 +31,6 @@ export async function saveRegistration(tx: Tx<"iam">, user: UserDoc): Promise<vo
     return publishCreated(tx, user);
   }
   const { _id, emailVerifiedAt, registeredAgainAt } = existingUser;
-  // A password that an earlier release has stored may be a stranger's, and a node of that release would keep it.
-  if (!emailVerifiedAt && hasPassword(existingUser))
-    await changeUser(tx, _id, () => ({ passwordHash: createUnusableHash() }));
   if (registeredAgainAt && +tx.now - +registeredAgainAt < MIN_NOTICE_INTERVAL_MS) return;
   const { displayName, locale, timeZone } = user;
   const profile = { displayName, locale, timeZone };

@@ -20,7 +20,7 @@ export const hashPassword = (password: string): Promise<string> =>
   limitConcurrency(() => hash(normalisePassword(password), OPTIONS));
 
 /** The start of a hash that stands for "no password". Its salt is "no password here" in base64. */
-const UNUSABLE_PREFIX = "$argon2id$v=19$m=19456,t=2,p=1$bm8gcGFzc3dvcmQgaGVyZQ$";
+export const UNUSABLE_PREFIX = "$argon2id$v=19$m=19456,t=2,p=1$bm8gcGFzc3dvcmQgaGVyZQ$";
 
 /**
  * Returns a well-formed hash that no password matches, for an account without a password. A login then takes as long as
@@ -31,12 +31,6 @@ export const createUnusableHash = (): string =>
 
 export const hasPassword = ({ passwordHash }: { passwordHash: string }): boolean =>
   !passwordHash.startsWith(UNUSABLE_PREFIX);
-
-/** Returns whether the owner has chosen the account's password, so that a new one is a reset and not the first. */
-export const hasOwnPassword = (user: {
-  passwordHash: string;
-  emailVerifiedAt: Date | null;
-}): boolean => user.emailVerifiedAt !== null && hasPassword(user);
 
 let dummyHash: Promise<string> | undefined;
 

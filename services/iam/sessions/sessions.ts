@@ -13,7 +13,7 @@ export const parseSessionId = (refreshToken: string): string =>
 export function newSession(
   { _id: userId, sessionVersion }: Pick<UserDoc, "_id" | "sessionVersion">,
   now: Date,
-  clientInfo: Pick<SessionDoc, "device" | "ip" | "isPasswordOnly"> = {},
+  clientInfo: Pick<SessionDoc, "device" | "ip" | "isPasswordOnly">,
 ): { session: SessionDoc; refreshToken: string } {
   const id = newId();
   const refreshToken = `${id}.${randomBytes(32).toString("base64url")}`;

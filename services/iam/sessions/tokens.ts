@@ -79,23 +79,9 @@ export class Tokens {
     return { userId: sub, sessionId: sid, sessionVersion: sv };
   }
 
-  /**
-   * Signs the token that verifies an e-mail address.
-   * @param registrationId the account's `registrationId`, or an empty string if it has none
-   */
-  signVerification(
-    userId: string,
-    email: string,
-    registrationId: string,
-    now: Date,
-  ): Promise<string> {
-    return this.#sign(
-      { email, reg: registrationId },
-      VERIFY_TYPE,
-      userId,
-      VERIFICATION_TTL_S,
-      now,
-    );
+  /** Signs the token that verifies an e-mail address. */
+  signVerification(userId: string, email: string, now: Date): Promise<string> {
+    return this.#sign({ email }, VERIFY_TYPE, userId, VERIFICATION_TTL_S, now);
   }
 
   /**
@@ -105,21 +91,17 @@ export class Tokens {
   async readVerification(
     token: string,
     now: Date,
-  ): Promise<{ userId: string; email: string; registrationId: string }> {
-    const {
-      sub,
-      email,
-      reg = "",
-    } = await this.#verify(
+  ): Promise<{ userId: string; email: string }> {
+    const { sub, email } = await this.#verify(
       token,
       VERIFY_TYPE,
       now,
       VerificationExpiredError,
       VerificationTokenError,
     );
-    if (typeof sub !== "string" || typeof email !== "string" || typeof reg !== "string")
+    if (typeof sub !== "string" || typeof email !== "string")
       throw new VerificationTokenError();
-    return { userId: sub, email, registrationId: reg };
+    return { userId: sub, email };
   }
 
   /**

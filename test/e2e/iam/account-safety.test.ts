@@ -43,18 +43,11 @@ describe("mandatory second factor for managers", () => {
     expect((await addUnit()).status).toBe(201);
   });
 
-  it("after an enrolment, only sessions that have given more than a password, or are from an earlier release, have the role", async () => {
+  it("after an enrolment, only sessions that have given more than a password have the role", async () => {
     const { id, email, password } = await rest.newPerson(admin, "Nina");
     await rest.ok(200, rest.as(admin).post(`/users/${id}/roles`, { role: "admin" }));
     const logIn = () => rest.login(email, password);
-    const [earlier, intruder, owner] = [await logIn(), await logIn(), await logIn()];
-    await world.client
-      .db(`${world.env.DB_PREFIX}_iam`)
-      .collection("sessions")
-      .updateOne(
-        { _id: earlier.refreshToken.split(".")[0] },
-        { $unset: { isPasswordOnly: 1 } },
-      );
+    const [intruder, owner] = [await logIn(), await logIn()];
     const phone = new Authenticator("app.example.com", "https://app.example.com");
     const { body } = await rest
       .as(owner)
@@ -77,14 +70,13 @@ describe("mandatory second factor for managers", () => {
     const tokens = [
       intruder.token,
       owner.token,
-      earlier.token,
       byPasskey.body.accessToken,
       byCode.body.accessToken,
     ];
     const responses = await Promise.all(
       tokens.map((token) => rest.as({ token }).get("/users")),
     );
-    expect(responses.map(({ status }) => status)).toEqual([403, 200, 200, 200, 200]);
+    expect(responses.map(({ status }) => status)).toEqual([403, 200, 200, 200]);
     expect((await rest.as(intruder).get("/users/me")).status).toBe(200);
   });
 });
@@ -264,7 +256,6 @@ describe("changing the e-mail address", () => {
     // Somebody else's unverified registration must not block the real owner of the address.
     const squatter = {
       email: "emil@example.org",
-      password: "a long password of a squatter",
       displayName: "Squatter",
     };
     await rest.ok(201, rest.post("/auth/register", squatter));

@@ -38,7 +38,7 @@ describe("e-mails", () => {
 
   it("an account e-mail has the firm's name, logo and imprint link", async () => {
     const email = "nina@example.com";
-    const person = { email, displayName: "Nina", password: "plum kettle orbit window" };
+    const person = { email, displayName: "Nina" };
     await rest.as(manager).post("/auth/register", person);
     const mail = await rest.whenSettled(
       () => peer.mails.find(({ to }) => to === email),

@@ -56,7 +56,7 @@ const report = () => {
   return rest.ok(201, ops.post("/tickets", ticket));
 };
 const register = async (email: string): Promise<void> => {
-  const person = { email, password: "a long password of Olga", displayName: "Olga" };
+  const person = { email, displayName: "Olga" };
   await rest.ok(201, rest.post("/auth/register", person));
   await world.settled();
 };

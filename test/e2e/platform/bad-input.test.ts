@@ -202,10 +202,7 @@ describe("input normalisation", () => {
     const account = { password: "four words nobody puts together", displayName: "Zoe" };
     const made = await rest.ok(
       201,
-      rest.post("/auth/register", {
-        ...account,
-        email: "Zoe\uff20M\u00dcNCHEN.example",
-      }),
+      rest.post("/auth/register", { email: "Zoe\uff20M\u00dcNCHEN.example" }),
     );
     expect(made.body.email).toBe("zoe@xn--mnchen-3ya.example");
     const token = await rest.mailedToken(admin, made.body.email);

@@ -143,20 +143,14 @@ describe("resident invitations", () => {
     expect((await accept(token)).body.code).toBe("INVITATION_INVALID");
   });
 
-  it("accepting gives no access to a stranger who registered earlier with the invited address", async () => {
-    const stranger = {
-      email: "jon@example.com",
-      password: "a long password of a stranger",
-      displayName: "Jon",
-    };
+  it("accepting takes over an unverified account that a stranger has registered with the invited address", async () => {
+    const stranger = { email: "jon@example.com", displayName: "Jon" };
     await rest.ok(201, rest.post("/auth/register", stranger));
     await invited(stranger.email, "Invite 2");
     const token = await inviteTokenOf(stranger.email);
     const owner = { password: "a long password of Jon", displayName: "Jon" };
     expect((await accept(token, owner)).body).toMatchObject({ created: true });
-    const { email, password } = stranger;
-    expect((await rest.post("/auth/login", { email, password })).status).toBe(401);
-    await rest.login(email, owner.password);
+    await rest.login(stranger.email, owner.password);
   });
 
   it("withdrawn, expired and forged invitations all get the same error", async () => {

@@ -126,7 +126,6 @@ describe("e-mail delivery", () => {
     await publishMoveIns(broker, residents, buildingId);
     const { id } = await broker.call<{ id: string }, object>("iam.register", {
       email: "forgetful@example.com",
-      password: "four words in a row",
       displayName: "Forgetful",
     });
     await waitFor(() => smtp.to("forgetful@example.com").length === 1, {

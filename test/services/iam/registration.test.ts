@@ -2,6 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS, newId } from "#backbone/basics";
 import schema from "../../../services/iam/iam.service.ts";
+import { completeAccounts } from "../../../services/iam/migrations/complete-accounts.ts";
 import { removeOverwrittenPasswords } from "../../../services/iam/migrations/remove-overwritten-passwords.ts";
 import { hashPassword, hasPassword } from "../../../services/iam/passwords/hash.ts";
 import { users } from "../../../services/iam/repository.ts";
@@ -16,21 +17,16 @@ const admin = {
   memberships: [],
 };
 
-/** Registers a new address once with each of the passwords. */
-async function register(...passwords) {
+async function register() {
   const email = `olga.${newId().slice(-12)}@example.com`;
-  const ids = [];
-  for (const password of passwords)
-    ids.push(
-      (await iam.call("iam.register", { email, ...(password && { password }) })).id,
-    );
-  return { email, userId: ids[0] };
+  return { email, userId: (await iam.call("iam.register", { email })).id };
 }
-/** Creates an unverified account with a password, as release 1.9.0 stores it. */
+/** Stores an unverified account with a password, as release 1.9.0 does, and upgrades it. */
 async function registerAsEarlierRelease(password) {
-  const account = await register(null);
+  const account = await register();
   const passwordHash = await hashPassword(password);
   await users(iam.db).updateOne({ _id: account.userId }, { $set: { passwordHash } });
+  await completeAccounts(iam.db, iam.broker.logger);
   return account;
 }
 const storesPassword = async ({ userId }) =>
@@ -52,20 +48,17 @@ async function loadTokens({ userId }) {
 }
 
 describe("registering", () => {
-  it("accepts a password and stores none", async () => {
-    expect(await storesPassword(await register(OTHER))).toBe(false);
+  it("rejects a password, and stores none", async () => {
+    await expect(
+      iam.call("iam.register", { email: "early@example.com", password: OTHER }),
+    ).rejects.toMatchObject({ status: 422 });
+    expect(await storesPassword(await register())).toBe(false);
   });
 
   it("creates one account after a double click", async () => {
     const params = { email: "twice@example.com" };
     await Promise.all([1, 2].map(() => iam.call("iam.register", params)));
     expect(await iam.published("user.created", params)).toHaveLength(1);
-  });
-
-  it("again discards the password that an earlier release has stored", async () => {
-    const account = await registerAsEarlierRelease(OTHER);
-    await iam.call("iam.register", { email: account.email });
-    expect(await storesPassword(account)).toBe(false);
   });
 });
 
@@ -85,26 +78,20 @@ it("a login to an unverified account fails like one to an unknown address", asyn
   expect(unknown).toEqual(unverified);
 });
 
-it.each([
-  ["this release", register],
-  ["an earlier release", registerAsEarlierRelease],
-])(
-  "verifying with the token alone asks for a password, although %s got one with the registration",
-  async (_, create) => {
-    const account = await create(OTHER);
-    await verify(account);
-    expect(await opens(account, OTHER)).toBe(false);
-    expect(await findInvitations(account)).toMatchObject([
-      { firstPassword: { email: account.email } },
-    ]);
-    const { token } = await iam.call("iam.resetToken", { userId: account.userId });
-    await iam.call("iam.resetPassword", { token, password: HERS });
-    expect(await opens(account, HERS)).toBe(true);
-    expect(
-      await iam.published("user.security_changed", { userId: account.userId }),
-    ).toEqual([]);
-  },
-);
+it("verifying with the token alone asks for a password, and a stranger's password from an earlier release doesn't work", async () => {
+  const account = await registerAsEarlierRelease(OTHER);
+  await verify(account);
+  expect(await opens(account, OTHER)).toBe(false);
+  expect(await findInvitations(account)).toMatchObject([
+    { firstPassword: { email: account.email } },
+  ]);
+  const { token } = await iam.call("iam.resetToken", { userId: account.userId });
+  await iam.call("iam.resetPassword", { token, password: HERS });
+  expect(await opens(account, HERS)).toBe(true);
+  expect(
+    await iam.published("user.security_changed", { userId: account.userId }),
+  ).toEqual([]);
+});
 
 describe("verifying with a password", () => {
   it("replaces a stranger's password and profile, and a weak password leaves the link usable", async () => {
@@ -125,14 +112,14 @@ describe("verifying with a password", () => {
   });
 
   it("works with the first e-mail after a later registration, and only once", async () => {
-    const account = await register(null);
+    const account = await register();
     const { token } = await iam.call("iam.verificationToken", { userId: account.userId });
-    await iam.call("iam.register", { email: account.email, password: OTHER });
+    await iam.call("iam.register", { email: account.email });
     await iam.call("iam.verifyEmail", { token, password: HERS });
     await expect(
       iam.call("iam.verifyEmail", { token, password: OTHER }),
     ).rejects.toMatchObject({ code: "EMAIL_ALREADY_VERIFIED" });
-    await iam.call("iam.register", { email: account.email, password: OTHER });
+    await iam.call("iam.register", { email: account.email });
     expect(await opens(account, HERS)).toBe(true);
   });
 });
@@ -153,8 +140,8 @@ describe("a change of address", () => {
     );
   });
 
-  it("that a user has asked for needs that user's login, whatever `requireLogin` says", async () => {
-    const account = await register(null);
+  it("that a user has asked for needs that user's login", async () => {
+    const account = await register();
     await verify(account, { password: OTHER });
     const asOwner = iam.as({ ...admin, userId: account.userId, roles: [] });
     await asOwner("iam.changeEmail", {
@@ -163,11 +150,8 @@ describe("a change of address", () => {
     });
     const tokens = await loadTokens(account);
     for (const call of [iam.call, iam.as(admin)])
-      for (const params of [
-        { token: tokens.old },
-        { token: tokens.new, requireLogin: false },
-      ])
-        await expect(call("iam.confirmEmail", params)).rejects.toMatchObject({
+      for (const token of [tokens.old, tokens.new])
+        await expect(call("iam.confirmEmail", { token })).rejects.toMatchObject({
           code: "OWNER_LOGIN_NEEDED",
         });
     await asOwner("iam.confirmEmail", { token: tokens.old });
@@ -177,7 +161,7 @@ describe("a change of address", () => {
   });
 
   it("by an administrator is rejected if a verified account has the address, but not if an unverified one has it", async () => {
-    const [account, other] = [await register(HERS), await register(OTHER)];
+    const [account, other] = [await register(), await register()];
     const replace = () =>
       iam.as(admin)("iam.replaceEmail", { id: account.userId, email: other.email });
     await replace();
@@ -186,25 +170,31 @@ describe("a change of address", () => {
   });
 });
 
-it("the upgrade removes only the passwords that an earlier release has overwritten in unverified accounts", async () => {
-  const [overwritten, verified] = [
-    await registerAsEarlierRelease(OTHER),
-    await register(null),
-  ];
+it("the upgrade removes only the passwords of unverified accounts, and records who has started a change of address", async () => {
+  const [overwritten, verified] = [await register(), await register()];
   await verify(verified, { password: HERS });
-  await users(iam.db).updateMany(
-    { _id: { $in: [overwritten.userId, verified.userId] } },
-    { $set: { repeatedAt: new Date(Date.now() - HOUR_MS), registrationId: newId() } },
-  );
-  await removeOverwrittenPasswords(iam.db, iam.broker.logger);
-  expect([await storesPassword(overwritten), await opens(verified, HERS)]).toEqual([
-    false,
-    true,
+  const filter = { _id: { $in: [overwritten.userId, verified.userId] } };
+  const stored = {
+    passwordHash: await hashPassword(HERS),
+    repeatedAt: new Date(Date.now() - HOUR_MS),
+    emailChange: { id: newId(), email: "new@example.com", confirmed: [] },
+  };
+  for (const migrate of [removeOverwrittenPasswords, completeAccounts]) {
+    await users(iam.db).updateMany(filter, { $set: stored });
+    await migrate(iam.db, iam.broker.logger);
+    expect([await storesPassword(overwritten), await opens(verified, HERS)]).toEqual([
+      false,
+      true,
+    ]);
+  }
+  expect(await users(iam.db).find(filter).sort({ _id: 1 }).toArray()).toMatchObject([
+    { emailChange: { isByAdmin: true } },
+    { emailChange: { isByAdmin: false } },
   ]);
 });
 
 it("checking a verification link doesn't use it up, and tells a used link from an expired one", async () => {
-  const [used, unused] = [await register(undefined), await register(undefined)];
+  const [used, unused] = [await register(), await register()];
   const links = await Promise.all(
     [used, unused].map(({ userId }) => iam.call("iam.verificationToken", { userId })),
   );

@@ -16,11 +16,7 @@ const SIGNED = {
 export const iamRows: Record<string, Row> = {
   "iam.register": {
     gets: PUBLIC,
-    asks: () => ({
-      email: `${newId()}@example.com`,
-      password: "four words in a row",
-      displayName: "New",
-    }),
+    asks: () => ({ email: `${newId()}@example.com`, displayName: "New" }),
   },
   "iam.verifyEmail": { gets: PUBLIC, asks: () => ({ token: "x".repeat(30) }) },
   "iam.login": {

@@ -5,9 +5,8 @@
 import { type House, report, send } from "./activity.ts";
 import type { Office } from "./books.ts";
 import { creditLeavingTenant } from "./promises.ts";
-import { PASSWORD } from "./recording.ts";
 
-/** An unverified account that was registered with `PASSWORD` and then with another password, and so has none. */
+/** An unverified account that was registered twice, in the stored formats 11 to 13 with `PASSWORD` and another one. */
 export const CONTESTED = "connie.contested@example.com";
 
 export async function awaitProofs(house: House, office: Office): Promise<void> {
@@ -18,10 +17,9 @@ export async function awaitProofs(house: House, office: Office): Promise<void> {
 
 async function registerTwice(house: House): Promise<void> {
   const { rest, people } = house;
-  const register = (password: string) =>
-    rest.ok(201, rest.post("/auth/register", { email: CONTESTED, password }));
-  const { body } = await register(PASSWORD);
-  await register("nine loud geese on a pond");
+  const register = () => rest.ok(201, rest.post("/auth/register", { email: CONTESTED }));
+  const { body } = await register();
+  await register();
   await send(house, people.admin, `POST /users/${body.id}/email`, {
     email: "connie.corrected@example.com",
   });

@@ -216,7 +216,7 @@ async function collectMailedTokens(
       { message: `${pattern} in an e-mail to ${to}` },
     );
   const token = /(?:#token=|^(?=ey[\w-]+\.))(\S+)/m;
-  const account = { email: UNVERIFIED, password: PASSWORD, displayName: "Una" };
+  const account = { email: UNVERIFIED, displayName: "Una" };
   await rest.ok(201, rest.post("/auth/register", account));
   await rest.ok(202, rest.post("/auth/forgot-password", { email: STAFF }));
   const verify = await waitForMailedToken(UNVERIFIED, token);

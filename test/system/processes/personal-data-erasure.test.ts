@@ -97,7 +97,7 @@ describe("export and erasure of a person's data", () => {
     const { email, password } = person;
     expect((await node.rest.post("/auth/login", { email, password })).status).toBe(401);
     expect((await node.rest.as(person).get("/users/me")).status).toBe(401);
-    const registration = { email, password, displayName: "Somebody else" };
+    const registration = { email, displayName: "Somebody else" };
     expect((await node.rest.post("/auth/register", registration)).status).toBe(201);
   });
 });

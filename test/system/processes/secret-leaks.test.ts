@@ -41,7 +41,7 @@ async function useSecrets(rest: Rest): Promise<void> {
   await expectRejection(
     rest.post("/auth/register", { ...about, password, extra: password }),
   );
-  await rest.ok(201, rest.post("/auth/register", { ...about, password }));
+  await rest.ok(201, rest.post("/auth/register", about));
   const verification = await rest.mailedToken(admin, email);
   secrets["a verification token"] = verification;
   const verify = (password) =>

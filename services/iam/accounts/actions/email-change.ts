@@ -15,7 +15,6 @@ import {
   publishUpdated,
 } from "../../events.ts";
 import type { EmailChange, UserDoc } from "../../model.ts";
-import { createUnusableHash } from "../../passwords/hash.ts";
 import { changeUser, findUser, users } from "../../repository.ts";
 import { endAccess } from "../../sessions/end-access.ts";
 import { emailChangeLimit } from "../../sessions/limits.ts";
@@ -110,9 +109,8 @@ export const confirmEmail = implement(
         if (!user || pendingChange?.id !== changeId || pendingChange.expiresAt <= tx.now)
           throw new EmailTokenError();
         // Without this check, a stranger could ask to move their own account to somebody else's address, and that person
-        // might confirm it unawares. Only an administrator can have asked for an unverified account.
-        const isByOwner = !pendingChange.isByAdmin && user.emailVerifiedAt !== null;
-        if (isByOwner && actorOrNull?.userId !== userId)
+        // might confirm it unawares.
+        if (!pendingChange.isByAdmin && actorOrNull?.userId !== userId)
           throw new OwnerLoginNeededError();
         const { updatedChange: next, waitingFor } = confirmAddress(pendingChange, side);
         if (waitingFor === null) await applyEmailChange(tx, user, pendingChange);
@@ -145,8 +143,6 @@ async function applyEmailChange(
   const updatedUser = await endAccess(tx, user._id, "email_changed", () => ({
     email,
     emailVerifiedAt: tx.now,
-    // An earlier release may have stored a stranger's password in an unverified account.
-    ...(!user.emailVerifiedAt && { passwordHash: createUnusableHash() }),
   }));
   publishUpdated(tx, updatedUser, { email });
   announceVerified(tx, updatedUser);

@@ -8,7 +8,7 @@ import {
 } from "../../errors.ts";
 import { publishUpdated } from "../../events.ts";
 import { type UserDoc, viewUser } from "../../model.ts";
-import { createUnusableHash, hashPassword } from "../../passwords/hash.ts";
+import { hashPassword } from "../../passwords/hash.ts";
 import { checkPassword } from "../../passwords/strength.ts";
 import { findUser } from "../../repository.ts";
 import { endAccess } from "../../sessions/end-access.ts";
@@ -23,12 +23,7 @@ export const verificationToken = implement(
     const { tokens } = await loadSecrets();
     return {
       alreadyVerified: user.emailVerifiedAt !== null,
-      token: await tokens.signVerification(
-        user._id,
-        user.email,
-        user.registrationId ?? "",
-        now,
-      ),
+      token: await tokens.signVerification(user._id, user.email, now),
       email: user.email,
       expiresAt: later(now, VERIFICATION_TTL_S * 1000).toISOString(),
     };
@@ -36,14 +31,9 @@ export const verificationToken = implement(
 );
 
 /** @throws VerificationTokenError, AlreadyVerifiedError */
-function checkUnverified(
-  user: UserDoc | null | undefined,
-  { email, registrationId }: { email: string; registrationId: string },
-): void {
+function checkUnverified(user: UserDoc | null | undefined, email: string): void {
   if (user?.email !== email) throw new VerificationTokenError();
   if (user.emailVerifiedAt) throw new AlreadyVerifiedError();
-  // Rejects the token if a release up to 1.7.0 has stored the password of a later registration.
-  if ((user.registrationId ?? "") !== registrationId) throw new VerificationTokenError();
 }
 
 export const checkVerification = implement(
@@ -58,7 +48,7 @@ export const checkVerification = implement(
         const isUsed = userId && (await findUser(db, userId))?.emailVerifiedAt;
         throw isUsed ? new AlreadyVerifiedError() : error;
       });
-    checkUnverified(await findUser(db, claims.userId), claims);
+    checkUnverified(await findUser(db, claims.userId), claims.email);
     return {};
   },
 );
@@ -68,17 +58,17 @@ export const verifyEmail = implement(
   async ({ deps: { loadSecrets }, logAccount, params, store, now }) => {
     const { token, password, ...profile } = params;
     const { tokens } = await loadSecrets();
-    const { userId, email, registrationId } = await tokens.readVerification(token, now);
+    const { userId, email } = await tokens.readVerification(token, now);
     logAccount(userId);
     if (password !== undefined)
       await checkPassword(password, [email, profile.displayName ?? ""]);
-    // The stored hash is always replaced, because an earlier release may have stored a stranger's password.
-    const passwordHash =
-      password === undefined ? createUnusableHash() : await hashPassword(password);
+    const newPassword = password !== undefined && {
+      passwordHash: await hashPassword(password),
+    };
     return store.inTransaction(async (tx) => {
       const user = await endAccess(tx, userId, "first_password", (storedUser) => {
-        checkUnverified(storedUser, { email, registrationId });
-        return { ...profile, passwordHash, emailVerifiedAt: now };
+        checkUnverified(storedUser, email);
+        return { ...profile, ...newPassword, emailVerifiedAt: now };
       });
       if (Object.keys(profile).length > 0) publishUpdated(tx, user, profile);
       announceVerified(tx, user);

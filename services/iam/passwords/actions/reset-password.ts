@@ -5,7 +5,7 @@ import { publishEmailVerified, publishUpdated } from "../../events.ts";
 import { type UserDoc, withPassword } from "../../model.ts";
 import { findUser } from "../../repository.ts";
 import { endAccess } from "../../sessions/end-access.ts";
-import { hashPassword, hasOwnPassword } from "../hash.ts";
+import { hashPassword, hasPassword } from "../hash.ts";
 import { toResetClaims } from "../reset.ts";
 import { checkPassword } from "../strength.ts";
 
@@ -32,7 +32,7 @@ export const resetPassword = implement(
       profile.displayName ?? account.displayName,
     ]);
     const passwordHash = await hashPassword(password);
-    const cause = hasOwnPassword(account) ? "password_reset" : "first_password";
+    const cause = hasPassword(account) ? "password_reset" : "first_password";
     await store.inTransaction(async (tx) => {
       const updatedUser = await endAccess(tx, userId, cause, (user) => {
         // Checks again inside the transaction. If two requests use the same token at once, the second one finds the

@@ -2,7 +2,7 @@ import { later, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findUser } from "../../repository.ts";
 import { RESET_TTL_S } from "../../sessions/tokens.ts";
-import { hasOwnPassword } from "../hash.ts";
+import { hasPassword } from "../hash.ts";
 import { toResetClaims } from "../reset.ts";
 
 export const resetToken = implement(
@@ -15,7 +15,7 @@ export const resetToken = implement(
       token: await tokens.signReset(
         toResetClaims(user),
         now,
-        !hasOwnPassword(user),
+        !hasPassword(user),
         user.email,
       ),
       email: user.email,

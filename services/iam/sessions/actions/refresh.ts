@@ -31,7 +31,7 @@ export const refresh = implement(
     const user = await findUser(store.db, session.userId);
     // Rejects a session with an outdated `sessionVersion`. Such a session exists if a login was in progress while the
     // password was changed.
-    if (!user || (session.sessionVersion ?? user.sessionVersion) !== user.sessionVersion)
+    if (!user || session.sessionVersion !== user.sessionVersion)
       throw new SessionEndedError();
     const claims = {
       userId: user._id,
