@@ -20,7 +20,11 @@ const SESSION_FLAG_COOKIE = "residents_logged_in";
  * flag, so that a newer login can be told apart.
  */
 const PENDING_LOGOUT_KEY = "residents.logout";
+/** The `localStorage` key of the reason why the session has ended, which the login page of every tab shows. */
+const END_REASON_KEY = "residents.ended";
 const RENEWAL_MARGIN_MS = 30_000;
+/** A refresh that hangs is aborted, because every request of every tab waits for it. */
+const RENEWAL_TIMEOUT_MS = 20_000;
 /** How long a logout waits for the server. */
 export const LOGOUT_TIMEOUT_MS = 3_000;
 
@@ -59,6 +63,7 @@ function withSessionLock<T>(work: () => Promise<T>): Promise<T> {
 }
 
 function storeAccessToken({ accessToken, expiresIn }: Tokens): void {
+  localStorage.removeItem(END_REASON_KEY);
   const ms = expiresIn * 1000;
   cachedToken = {
     token: accessToken,
@@ -77,11 +82,35 @@ function deleteFlagCookie(): void {
   document.cookie = `${SESSION_FLAG_COOKIE}=; Max-Age=0; Path=/app`;
 }
 
-export function endSession(): void {
+export const getEndReason = (): string | null =>
+  isLoggedIn() ? null : localStorage.getItem(END_REASON_KEY);
+
+/** @param reason what the login page explains. A logout needs none */
+export function endSession(reason?: string | null): void {
+  if (reason) localStorage.setItem(END_REASON_KEY, reason);
+  else localStorage.removeItem(END_REASON_KEY);
   cachedToken = undefined;
   deleteFlagCookie();
   localStorage.removeItem(SESSION_FLAG_KEY);
   dispatchEvent(new Event("sessionchange"));
+}
+
+/**
+ * Sends a request that ends the session. If its response is lost and the session is then gone, the login page explains
+ * `reason`. A later successful refresh proves that the request has not arrived, and removes the reason.
+ */
+export async function sendLastRequest(
+  reason: string,
+  send: () => Promise<unknown>,
+): Promise<void> {
+  await getAccessToken();
+  localStorage.setItem(END_REASON_KEY, reason);
+  await send().catch((error: unknown) => {
+    const isRejected =
+      error instanceof ApiError && error.status >= 400 && error.status < 500;
+    if (isRejected && isLoggedIn()) localStorage.removeItem(END_REASON_KEY);
+    throw error;
+  });
 }
 
 addEventListener("storage", ({ key }) => {
@@ -112,7 +141,7 @@ export async function getAccessToken(
   return cachedToken?.token;
 }
 
-const requestTokens = (signal: AbortSignal | null = null) =>
+const requestTokens = (signal: AbortSignal) =>
   createClient({ url: location.origin }).POST("/api/v1/auth/refresh", {
     headers: REFRESH_COOKIE_HEADER,
     body: { refreshToken: "" },
@@ -120,13 +149,17 @@ const requestTokens = (signal: AbortSignal | null = null) =>
   });
 
 async function renew(): Promise<void> {
-  const { data, error, response } = await requestTokens().catch(() =>
-    Promise.reject(new ApiError(0)),
-  );
+  const { data, error, response } = await requestTokens(
+    AbortSignal.timeout(RENEWAL_TIMEOUT_MS),
+  ).catch(() => Promise.reject(new ApiError(0)));
   // If the user has logged out in the meantime, the response has set the flag's cookie again, so it is deleted again.
-  if (response.status === 401 || !isLoggedIn()) endSession();
-  else if (data) storeAccessToken(data);
-  else throw new ApiError(response.status, error);
+  if (!isLoggedIn()) return endSession(getEndReason());
+  if (data) return storeAccessToken(data);
+  const failure = new ApiError(response.status, error);
+  if (failure.status !== 401) throw failure;
+  const reason =
+    failure.code === "REFRESH_TOKEN_REUSED" ? "token_reused" : failure.problem.reason;
+  endSession(String(reason ?? localStorage.getItem(END_REASON_KEY) ?? "unknown"));
 }
 
 /** Ends the session on the server. If that takes too long or fails, `retryLogout` sends the logout again. */

@@ -76,6 +76,7 @@ function AcceptForm(props: { token: string; invitation: Invitation }): VNode {
     route("/app/", true);
   }
 
+  if (invitation.isAccepted) return <SuccessMessage text={t.alreadyAccepted} />;
   if (savedAcceptance && hasAccount)
     return <SuccessMessage text={t.joined({ house: buildingName })} />;
   return (

@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Tokens } from "../api/api.ts";
 import { ApiError } from "../api/problem.ts";
-import { beginSession } from "../api/session.ts";
+import { beginSession, getEndReason } from "../api/session.ts";
 import { EventLink, isOperator, useDemoLogins } from "../demo/demo.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { Field } from "../ui/fields.tsx";
@@ -19,11 +19,26 @@ import { demoRoles, explain, t } from "./words.ts";
 interface Props {
   /** Says why the view that shows this form needs a login. */
   reason?: string;
+  /** The address of the account whose password was just chosen, or an empty string if the link doesn't have it. */
+  email?: string;
   /** If set, it is called after the login, and the user stays in the view. */
   onDone?: () => void;
 }
 
-export default function Login({ reason, onDone }: Props): VNode {
+function explainSessionEnd(): string | undefined {
+  const reason = getEndReason();
+  return reason
+    ? t.sessionEnded({
+        reason: reason.replace(/^(password|operator)_reset$/, "password_changed"),
+      })
+    : undefined;
+}
+
+export default function Login({
+  reason = explainSessionEnd(),
+  email,
+  onDone,
+}: Props): VNode {
   const { path, route } = useLocation();
   const [needsCode, setNeedsCode] = useState(false);
   useEffect(() => {
@@ -34,7 +49,7 @@ export default function Login({ reason, onDone }: Props): VNode {
   function onLogin(tokens: Tokens): void {
     if (onDone) onDone();
     else if (loadPendingCode()) route("/app/join", true);
-    else if (path === "/app/login") route("/app/", true);
+    else if (email !== undefined || path === "/app/login") route("/app/", true);
     beginSession(tokens);
   }
 
@@ -81,8 +96,12 @@ export default function Login({ reason, onDone }: Props): VNode {
           )
         }
       >
-        {reason && <p role="status">{reason}</p>}
-        <EmailField />
+        {reason && (
+          <p class="alert alert-info" role="status">
+            {reason}
+          </p>
+        )}
+        <EmailField initial={email} />
         <Field
           name="password"
           label={t.password}

@@ -19,6 +19,15 @@ interface Props {
   children?: ComponentChildren;
 }
 
+/** A second link to the same view differs only in its fragment, so the browser would not load the page again. */
+export function useReloadForNewLink(): void {
+  useEffect(() => {
+    const reload = (): void => location.reload();
+    addEventListener("hashchange", reload);
+    return () => removeEventListener("hashchange", reload);
+  }, []);
+}
+
 /** The view that opens from an emailed link with a token. The token is sent only when the user clicks the button. */
 export function MailedLink({
   title,
@@ -29,12 +38,7 @@ export function MailedLink({
 }: Props): VNode {
   const [successText, setSuccessText] = useState("");
   const token = readUrlFragment("token");
-  // A second link to the same view differs only in its fragment, so the browser would not load the page again.
-  useEffect(() => {
-    const reload = (): void => location.reload();
-    addEventListener("hashchange", reload);
-    return () => removeEventListener("hashchange", reload);
-  }, []);
+  useReloadForNewLink();
   const form = token ? (
     <Form
       submit={submit}

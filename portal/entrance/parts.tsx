@@ -74,8 +74,14 @@ export const IncompleteLinkAlert = (): VNode => (
   </p>
 );
 
-export const EmailField = (): VNode => (
-  <Field name="email" label={t.email} type="email" autocomplete="username" />
+export const EmailField = ({ initial }: { initial?: string | undefined }): VNode => (
+  <Field
+    name="email"
+    label={t.email}
+    type="email"
+    initial={initial}
+    autocomplete="username"
+  />
 );
 
 /**

@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import { api } from "../api/api.ts";
 import { useAllPages } from "../api/hooks.ts";
 import { ApiError } from "../api/problem.ts";
+import { sendLastRequest } from "../api/session.ts";
 import { canUsePasskeys, signWithPasskey } from "../entrance/passkeys.ts";
 import { t as entrance } from "../entrance/words.ts";
 import { clearBrowser } from "../shell/log-out.ts";
@@ -31,7 +32,7 @@ export function DeleteAccount(): VNode {
       setStep("start");
     }
     try {
-      await api.delete("/users/me");
+      await sendLastRequest("deletion_sent", () => api.delete("/users/me"));
     } catch (error) {
       if (error instanceof ApiError && error.code === "CONFIRMATION_NEEDED")
         setStep("confirm");

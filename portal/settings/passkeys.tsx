@@ -42,11 +42,13 @@ export function Passkeys(): VNode {
           />
         )}
       </WhenLoaded>
-      {canUsePasskeys() && (
+      {canUsePasskeys() ? (
         <DialogButton title={t.addPasskey} onSubmit={addPasskey} explain={explain}>
           <Field name="name" label={t.deviceName} />
           <ReauthenticationFields />
         </DialogButton>
+      ) : (
+        <p class="text-body-secondary mb-0">{t.passkeysUnavailable}</p>
       )}
     </Card>
   );

@@ -9,7 +9,6 @@ import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { Card } from "../ui/page.tsx";
-import { showRequest } from "../ui/toast.tsx";
 import { SettingsPage } from "./frame.tsx";
 import { Passkeys } from "./passkeys.tsx";
 import { keepingPush } from "./push.ts";
@@ -28,8 +27,7 @@ async function changePassword({ rawText }: FormValues): Promise<void> {
     newPassword: rawText("password"),
   };
   await api.post("/auth/change-password", { body });
-  endSession();
-  showRequest(t.passwordChanged);
+  endSession("password_changed");
 }
 
 async function changeEmail(values: FormValues): Promise<void> {

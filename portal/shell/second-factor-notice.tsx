@@ -19,7 +19,7 @@ export function useMissingStep({ roles }: User): MissingStep | undefined {
 }
 
 /** The drafts and the URL are kept, because the same user logs in again. */
-const logInAgain = (): Promise<void> => logOutOnServer().then(endSession);
+const logInAgain = (): Promise<void> => logOutOnServer().then(() => endSession());
 
 export const SecondFactorNotice = ({ step }: { step: MissingStep }): VNode => (
   <div class="alert alert-warning d-print-none" role="status">

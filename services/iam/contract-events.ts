@@ -72,7 +72,16 @@ export const events = {
   ),
   ...deputyEvents,
   "user.deleted": event(
-    { userId: Id, version: Type.Integer() },
+    {
+      userId: Id,
+      version: Type.Integer(),
+      requestedBy: Type.Optional(
+        described(
+          oneOf("owner", "administrator"),
+          "Absent if the address was never verified, or the deletion is repeated after a restore. No last e-mail is sent then.",
+        ),
+      ),
+    },
     {
       erases: "userId",
     },

@@ -209,6 +209,13 @@ export const iam = defineContract({
       params: { email: Email },
       rest: { method: "POST", path: "/auth/forgot-password", status: 202, perMinute: 10 },
     }),
+    checkReset: action({
+      summary:
+        "Check whether a mailed token can still set a password, without using it up",
+      access: "public",
+      params: { token: MailedToken },
+      rest: { method: "POST", path: "/auth/check-reset", status: 204 },
+    }),
     resetPassword: action({
       summary: "Set a new password with the mailed token; all sessions end",
       access: "public",

@@ -119,6 +119,7 @@ export const TokenExpiredError = unauthenticated(
 export const SessionEndedError = unauthenticated(
   "SESSION_ENDED",
   "The session has ended. Log in again.",
+  (reason?: string) => (reason ? { reason } : {}),
 );
 export const RefreshReusedError = unauthenticated(
   "REFRESH_TOKEN_REUSED",

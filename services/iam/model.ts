@@ -105,14 +105,17 @@ export interface SessionDoc {
   sessionVersion: number;
   /** The SHA-256 hash of the current refresh token. */
   tokenHash: string;
-  /**
-   * The SHA-256 hash of the previous refresh token. If that token is sent again within the grace period, the client
-   * gets the current refresh token again. If it is sent later, the session ends, because the token may be stolen.
-   */
+  /** The SHA-256 hash of the previous refresh token, which a client sends again if it has lost the response. */
   previousHash: string | null;
   rotatedAt: Date;
+  /** Equals `tokenHash` until somebody uses an access token that was issued with the current refresh token. */
+  unusedHash?: string | null;
+  /** How often an unused refresh token was replaced by another one. The default is 0. */
+  reissueCount?: number;
   expiresAt: Date;
   endedAt: Date | null;
+  /** Why the session was ended, such as `password_changed`. */
+  endReason?: string;
   createdAt: Date;
   /** When the user last gave their password or passkey again. The field is absent if they only did so at the login. */
   confirmedAt?: Date;
@@ -124,16 +127,16 @@ export interface SessionDoc {
   isPasswordOnly: boolean;
 }
 
-/** How long a refresh token still works after its first use, so that a client can retry if the response was lost. */
+/** How long a refresh token still works after its first use, with the same result, so that tabs can refresh together. */
 export const REFRESH_GRACE_MS = 10_000;
 export const SESSION_TTL_MS = 30 * 24 * 3600 * 1000;
 
-export type RefreshDecision = "rotate" | "repeat" | "ended" | "reused";
+export type RefreshDecision = "rotate" | "repeat" | "reissue" | "ended" | "reused";
 
 /**
- * Decides how to handle the refresh token with this hash. The current token is replaced ("rotate"), and the previous
- * token is accepted during the grace period ("repeat"). Any other token counts as "reused". Returns "ended" if the
- * session has ended or expired.
+ * Decides how to handle the refresh token with this hash. The current token gets a successor ("rotate"). The previous
+ * token gets the same successor during the grace period ("repeat"), and later a different one if the first seems to
+ * have been lost ("reissue"). Any other token, including a replaced successor, may be stolen ("reused").
  */
 export function decideRefresh(
   session: SessionDoc,
@@ -142,8 +145,9 @@ export function decideRefresh(
 ): RefreshDecision {
   if (session.endedAt || session.expiresAt <= now) return "ended";
   if (hash === session.tokenHash) return "rotate";
-  const isInGracePeriod = now.getTime() - session.rotatedAt.getTime() <= REFRESH_GRACE_MS;
-  return hash === session.previousHash && isInGracePeriod ? "repeat" : "reused";
+  if (hash !== session.previousHash) return "reused";
+  if (+now - +session.rotatedAt <= REFRESH_GRACE_MS) return "repeat";
+  return session.unusedHash === session.tokenHash ? "reissue" : "reused";
 }
 
 const BUILDING_ROLES: readonly Role[] = ["manager", "staff", "provider"];

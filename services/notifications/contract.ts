@@ -45,7 +45,7 @@ export const notifications = defineContract({
     purpose:
       "People are notified of what concerns them, on the channels they have chosen.",
     afterDeletion:
-      "In other people's notifications, the titles of the person's quotes and jobs, and the title of a post in whose comments somebody was mentioned. These records stay too, and the title says which one is meant. Without a mail server, e-mails are stored, and keep what they quote from a ticket or invoice that stays.",
+      "In other people's notifications, the titles of the person's quotes and jobs, and the title of a post in whose comments somebody was mentioned. These records stay too, and the title says which one is meant. Without a mail server, e-mails are stored, and keep what they quote from a ticket or invoice that stays. The address is kept until a last e-mail has confirmed the deletion, for at most a day.",
     sentTo: [
       {
         who: "the e-mail provider",

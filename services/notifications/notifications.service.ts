@@ -34,6 +34,7 @@ import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onTicket } from "./handlers/on-ticket.ts";
 import { onUser } from "./handlers/on-user.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
+import { mailDeletedAccount } from "./letters/account-deleted.ts";
 import { mailNewAddress } from "./letters/email-change.ts";
 import { listContacts, mailContact } from "./letters/emergency.ts";
 import { mailInvitation } from "./letters/invitation.ts";
@@ -77,6 +78,7 @@ export default domain(notifications, {
       mailInvoice,
       mailNewAddress,
     ].map((kind) => ({ ...kind, keepFailed: false })),
+    { ...mailDeletedAccount, keepFailed: false },
     broadcastChunk,
     listContacts,
     secondErasureJob,

@@ -23,6 +23,7 @@ export async function deleteAccount(
   tx: Tx<"iam">,
   registry: Registry,
   userId: string,
+  requestedBy?: "owner" | "administrator",
 ): Promise<boolean> {
   const user = await users(tx).findOne({ _id: userId });
   if (!user) return false;
@@ -48,7 +49,7 @@ export async function deleteAccount(
   });
   tx.publish(
     "user.deleted",
-    { userId, version },
+    { userId, version, ...(user.emailVerifiedAt && requestedBy && { requestedBy }) },
     { aggregateId: userId, aggregateVersion: version },
   );
   return true;

@@ -37,6 +37,9 @@ export const invitationActions = {
         description:
           "True if the address already has a verified account. The invitation can then be accepted with the token alone.",
       }),
+      isAccepted: Type.Boolean({
+        description: "True if that account has already accepted the invitation.",
+      }),
       expiresAt: Time,
     }),
     rest: { method: "POST", path: "/auth/show-invitation" },

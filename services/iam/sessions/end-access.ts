@@ -49,7 +49,7 @@ export async function endAccess(
   if (targets.includes("sessions"))
     await sessions(tx).updateMany(
       { userId, endedAt: null },
-      { $set: { endedAt: tx.now } },
+      { $set: { endedAt: tx.now, endReason: cause } },
     );
   if (targets.includes("passkeys")) await passkeys(tx).deleteMany({ userId });
   if (targets.includes("lockout")) await resetLoginAttempts(tx, user.email);
@@ -66,10 +66,11 @@ export async function endSession(
   tx: Tx<"iam">,
   userId: string,
   sessionId: string,
+  endReason: "logged_out" | "token_reused" = "logged_out",
 ): Promise<boolean> {
   const { matchedCount } = await sessions(tx).updateOne(
     { _id: sessionId, userId, endedAt: null },
-    { $set: { endedAt: tx.now } },
+    { $set: { endedAt: tx.now, endReason } },
   );
   if (matchedCount > 0)
     publishSecurityChanged(tx, userId, "session_ended", { sessionId });

@@ -26,6 +26,8 @@ export interface AccessClaims {
   userId: string;
   sessionId: string;
   sessionVersion: number;
+  /** The state of the session after the refresh that has issued the token. A login's token doesn't have it. */
+  issuedWith?: { tokenHash: string; reissueCount: number };
 }
 
 export interface ResetClaims {
@@ -50,11 +52,16 @@ export class Tokens {
    * token is used, so a change applies within a second.
    */
   signAccess(
-    { userId, sessionId, sessionVersion }: AccessClaims,
+    { userId, sessionId, sessionVersion, issuedWith }: AccessClaims,
     now: Date,
   ): Promise<string> {
     return this.#sign(
-      { sid: sessionId, sv: sessionVersion },
+      {
+        sid: sessionId,
+        sv: sessionVersion,
+        rh: issuedWith?.tokenHash,
+        rc: issuedWith?.reissueCount,
+      },
       ACCESS_TYPE,
       userId,
       this.#settings.JWT_TTL_SECONDS,
@@ -67,7 +74,7 @@ export class Tokens {
    * @throws TokenExpiredError, TokenInvalidError
    */
   async readAccess(token: string, now: Date): Promise<AccessClaims> {
-    const { sub, sid, sv } = await this.#verify(
+    const { sub, sid, sv, rh, rc } = await this.#verify(
       token,
       ACCESS_TYPE,
       now,
@@ -76,7 +83,10 @@ export class Tokens {
     );
     if (typeof sub !== "string" || typeof sid !== "string" || typeof sv !== "number")
       throw new TokenInvalidError();
-    return { userId: sub, sessionId: sid, sessionVersion: sv };
+    const claims = { userId: sub, sessionId: sid, sessionVersion: sv };
+    return typeof rh === "string" && typeof rc === "number"
+      ? { ...claims, issuedWith: { tokenHash: rh, reissueCount: rc } }
+      : claims;
   }
 
   /** Signs the token that verifies an e-mail address. */

@@ -64,6 +64,7 @@ export const SAMPLES: TemplateVariables = {
   second_factor_changed: { change: "enabled" },
   webhook_disabled: { host: "hooks.example.com", reason: "failing" },
   already_registered: { displayName: "Olga" },
+  account_deleted: { isByReader: true },
   invitation: {
     building: "Rose House",
     unit: "B 2.01",

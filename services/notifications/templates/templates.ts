@@ -68,6 +68,7 @@ export interface TemplateVariables
   /** `host` is the host name in the webhook's URL. */
   webhook_disabled: { host: string; reason: string };
   already_registered: { displayName: string };
+  account_deleted: { isByReader: boolean };
   invitation: {
     building: string;
     unit: string;
@@ -260,6 +261,7 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   second_factor_changed: { topic: "account", channels: ["in_app", "email"] },
   webhook_disabled: { topic: "account", channels: ["in_app", "email"] },
   already_registered: { topic: "account", channels: ["email"], includesGreeting: true },
+  account_deleted: { topic: "account", channels: ["email"], includesGreeting: true },
   invitation: { topic: "account", channels: ["email"], includesGreeting: true },
   staff_invitation: { topic: "account", channels: ["email"], includesGreeting: true },
   address_dead: { topic: "account", channels: ["in_app"] },

@@ -96,7 +96,8 @@ it("logs logins, a denied request, a reused refresh token and a lockout with the
   const login = (email, password) => post("/auth/login", { email, password });
   const { refreshToken, accessToken } = (await login(ann.email, ann.password)).body;
   await post("/ops/keys/rotate", {}, { authorization: `Bearer ${accessToken}` });
-  await post("/auth/refresh", { refreshToken });
+  const { body: next } = await post("/auth/refresh", { refreshToken });
+  await post("/auth/refresh", { refreshToken: next.refreshToken });
   clock.jump(HOUR_MS);
   await post("/auth/refresh", { refreshToken });
   await login("nobody@example.com", "a guess");

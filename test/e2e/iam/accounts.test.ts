@@ -235,7 +235,7 @@ describe("account export and deletion", () => {
     expect(JSON.stringify(body)).not.toMatch(/hash|argon/i);
   });
 
-  it("deleting an account blocks its logins, anonymises its tickets and ends its residency", async () => {
+  it("deleting an account blocks its logins, anonymises its tickets, ends its residency and sends a last e-mail", async () => {
     const hugo = await rest.newPerson(admin, "Hugo");
     const { unitId, manager } = await rest.newBuilding(admin, "Oak");
     await rest.moveIn(hugo, manager, unitId);
@@ -262,7 +262,9 @@ describe("account export and deletion", () => {
     // Waits until the system is idle, because an e-mail may have been in the middle of sending during the deletion.
     const mails = `/ops/deliveries?to=${encodeURIComponent(hugo.email)}`;
     await rest.settled();
-    expect((await rest.as(admin).get(mails)).body.items).toHaveLength(0);
+    expect((await rest.as(admin).get(mails)).body.items).toMatchObject([
+      { text: expect.stringContaining("You have deleted your account.") },
+    ]);
     expect((await rest.newPerson(admin, "Hugo")).id).not.toBe(hugo.id);
   });
 

@@ -5,6 +5,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { SECOND_ERASURE_DELAY_MS } from "#backbone/support";
 import { publishMoveIns, publishNewUsers } from "#harness/crowd";
 import type { Person } from "#harness/product";
 import { waitFor } from "#harness/waits";
@@ -267,6 +268,8 @@ it("deleting an account erases the user's notification data, and removes their n
   expect(exported.notifications.length).toBeGreaterThan(1);
   await rest.ok(204, as.delete("/users/me"));
   await noted(resident, "A former resident commented on");
+  // Without a mail server, the last e-mail is stored until the second erasure.
+  await clock.advance(SECOND_ERASURE_DELAY_MS + 1_000);
   const db = broker.backbone.database("notifications");
   const collections = [
     "people",

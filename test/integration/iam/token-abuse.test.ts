@@ -77,9 +77,10 @@ describe("refresh tokens", () => {
     expect(answers[0]?.body.refreshToken).not.toBe(refreshToken);
   });
 
-  it("reusing a refresh token after the grace period ends its session and access tokens, but no other session", async () => {
+  it("reusing a refresh token after the grace period and after the use of its successor ends its session and access tokens, but no other session", async () => {
     const [stolen, otherSession] = [await loginAnn(), await loginAnn()];
     const { body: next } = await refresh(stolen.refreshToken);
+    await rest.ok(200, whoIs(next.accessToken));
     await clock.setAhead(11_000);
     try {
       expect((await refresh(stolen.refreshToken)).body.code).toBe("REFRESH_TOKEN_REUSED");

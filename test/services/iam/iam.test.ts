@@ -2,7 +2,7 @@
  * Tests the iam service: registration, tokens, memberships, the first administrator, and an operator's account
  * commands.
  */
-import { describe, expect, it } from "@jest/globals";
+import { beforeAll, describe, expect, it } from "@jest/globals";
 import { HOUR_MS, newId } from "#backbone/basics";
 import { attemptCounters } from "#shared/access/attempt-limits";
 import { makeAdmin, resetLogin } from "../../../services/iam/accounts/admin-commands.ts";
@@ -11,8 +11,9 @@ import {
   needsFirstAdmin,
 } from "../../../services/iam/accounts/first-admin.ts";
 import schema from "../../../services/iam/iam.service.ts";
+import { completeSessions } from "../../../services/iam/migrations/complete-accounts.ts";
 import { hashPassword } from "../../../services/iam/passwords/hash.ts";
-import { findUserByEmail, users } from "../../../services/iam/repository.ts";
+import { findUserByEmail, sessions, users } from "../../../services/iam/repository.ts";
 import { loginLimits } from "../../../services/iam/sessions/limits.ts";
 import { residentVerified } from "../../support/services/events.ts";
 import { setUpService } from "../../support/services/service.ts";
@@ -68,6 +69,97 @@ it("a user's memberships follow residency events, and an older event that arrive
   });
   await iam.deliver("resident.verified", verified);
   expect(await iam.call("iam.getActor", { userId })).toMatchObject({ memberships: [] });
+});
+
+describe("sessions", () => {
+  const email = "rita@example.com";
+  const logIn = () => iam.call("iam.login", { email, password });
+  const refresh = ({ refreshToken }) => iam.call("iam.refresh", { refreshToken });
+  const use = ({ accessToken: token }) =>
+    iam.call("iam.authenticate", { token, isFresh: true });
+  const rejects = (promise, code, data = {}) =>
+    expect(promise).rejects.toMatchObject({ code, data });
+  const wait = () => iam.clock.jump(13_000);
+  const bySession = ({ refreshToken }) => ({ _id: refreshToken.split(".")[0] });
+  beforeAll(async () => {
+    const { id: userId } = await register(email);
+    const { token } = await iam.call("iam.verificationToken", { userId });
+    await iam.call("iam.verifyEmail", { token, password });
+  });
+
+  it("a refresh whose responses were lost can be repeated later, and tabs that do so together get the same new token", async () => {
+    const held = await refresh(await logIn());
+    const lostTokens = [];
+    for (let count = 0; count < 2; count++) {
+      lostTokens.push((await refresh(held)).refreshToken);
+      // Another tab goes on with the access token that it has.
+      if (count === 0) await use(held);
+      wait();
+    }
+    const [first, second] = await Promise.all([refresh(held), refresh(held)]);
+    expect(second.refreshToken).toBe(first.refreshToken);
+    expect(new Set([...lostTokens, first.refreshToken]).size).toBe(3);
+    await use(second);
+    const next = await refresh(first);
+    expect((await refresh(first)).refreshToken).toBe(next.refreshToken);
+    await use(next);
+  });
+
+  it("the replaced access token stops working, and the replaced refresh token ends the session", async () => {
+    const stolen = await logIn();
+    const replaced = await refresh(stolen);
+    wait();
+    const current = await refresh(stolen);
+    await rejects(use(replaced), "TOKEN_EXPIRED");
+    await rejects(refresh(replaced), "REFRESH_TOKEN_REUSED");
+    await rejects(use(current), "SESSION_ENDED");
+    await rejects(refresh(current), "SESSION_ENDED", { reason: "token_reused" });
+  });
+
+  it("the previous token ends the session once its successor's access token was used, which writes only once", async () => {
+    const stolen = await logIn();
+    const current = await refresh(stolen);
+    await iam.db.command({ profile: 2 });
+    for (let count = 0; count < 5; count++) await use(current);
+    await iam.db.command({ profile: 0 });
+    const writes = { op: "update", ns: sessions(iam.db).namespace };
+    const profile = iam.db.collection("system.profile", {
+      readConcern: { level: "local" },
+    });
+    expect(await profile.countDocuments(writes)).toBe(1);
+    wait();
+    await rejects(refresh(stolen), "REFRESH_TOKEN_REUSED");
+  });
+
+  it("the upgrade completes the sessions of earlier releases, and keeps the values of the others", async () => {
+    const [oldest, older] = [await logIn(), await logIn()];
+    const stored = sessions(iam.db);
+    await stored.updateOne(bySession(oldest), {
+      $unset: { sessionVersion: 1, isPasswordOnly: 1 },
+    });
+    await stored.updateOne(bySession(older), {
+      $set: { sessionVersion: 0 },
+      $unset: { isPasswordOnly: 1 },
+    });
+    await completeSessions(iam.db, iam.broker.logger);
+    expect(await stored.findOne(bySession(oldest))).toMatchObject({
+      isPasswordOnly: false,
+    });
+    await use(await refresh(oldest));
+    await rejects(refresh(older), "SESSION_ENDED");
+  });
+
+  it("a reset token can be checked without using it up, and only the holder of a session learns why it has ended", async () => {
+    const session = await logIn();
+    const { userId } = await use(session);
+    const { token } = await iam.call("iam.resetToken", { userId });
+    await iam.call("iam.checkReset", { token });
+    await iam.call("iam.resetPassword", { token, password });
+    await rejects(iam.call("iam.checkReset", { token }), "RESET_TOKEN_INVALID");
+    await rejects(refresh(session), "SESSION_ENDED", { reason: "password_reset" });
+    const guess = { refreshToken: `${bySession(session)._id}.guess` };
+    expect((await refresh(guess).catch(({ data }) => data)).reason).toBeUndefined();
+  });
 });
 
 describe("the first administrator", () => {

@@ -30,6 +30,7 @@ export const iamRows: Record<string, Row> = {
     asks: () => ({ token: "x".repeat(30), password: "four words in a row" }),
   },
   "iam.checkVerification": { gets: PUBLIC, asks: () => ({ token: "x".repeat(30) }) },
+  "iam.checkReset": { gets: PUBLIC, asks: () => ({ token: "x".repeat(30) }) },
   "iam.showInvitation": { gets: PUBLIC, asks: () => ({ token: "x".repeat(30) }) },
   "iam.acceptInvitation": { gets: PUBLIC, asks: () => ({ token: "x".repeat(30) }) },
   "iam.logout": { gets: SELF, ends: true },

@@ -251,14 +251,14 @@ describeInChromium("the portal's accessibility", () => {
   });
 
   it("a message that asks for an action stays until it is dismissed", async () => {
-    const neo = await rest.newPerson(admin, "Neo");
-    const page = await logIn(neo, "/app/settings/security");
-    const request = "Log in with your new password.";
+    const page = await logIn(await rest.newPerson(admin, "Neo"));
+    const request = "Check your other devices.";
     await page.clock.install();
-    await button(page, "Change the password").click();
-    await page.locator("dialog [name=currentPassword]").fill(neo.password);
-    await page.locator("dialog [name=password]").fill("seven quiet owls in a barn");
-    await submitDialog(page);
+    await page.evaluate(
+      (text) =>
+        dispatchEvent(new CustomEvent("toast", { detail: { text, kind: "request" } })),
+      request,
+    );
     await hears(page, request);
     await page.clock.fastForward(60_000);
     await button(page.getByRole("status"), "Close").click();

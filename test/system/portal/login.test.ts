@@ -3,7 +3,8 @@ import { expect, it } from "@jest/globals";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";
 
-const { rest, admin, manager, unitId, open, logIn } = await setUpPortal();
+const { rest, clock, admin, manager, buildingId, unitId, open, logIn } =
+  await setUpPortal();
 
 /** Returns the path of the link to a view in the newest e-mail to this address. */
 async function findLink(email: string, view: string): Promise<string> {
@@ -41,8 +42,7 @@ describeInChromium("registration and login", () => {
     await page.getByLabel("New password").fill(password);
     await page.getByText("such as our name").waitFor({ state: "hidden" });
     await page.getByRole("button", { name: "Confirm" }).click();
-    await page.getByRole("link", { name: "Continue" }).click();
-    await page.getByLabel("E-mail").fill(email);
+    await page.getByText("Your address is confirmed.").waitFor();
     await page.getByLabel("Password").fill(password);
     await look(page, "login");
     await page.getByRole("button", { name: "Log in" }).click();
@@ -73,7 +73,7 @@ describeInChromium("registration and login", () => {
     await usedPage.getByLabel("Your name").fill("Una");
     await usedPage.getByLabel("New password").fill("a long password of Una");
     await usedPage.keyboard.press("Enter");
-    await usedPage.getByRole("link", { name: "Log in" }).waitFor();
+    await usedPage.getByText("This link was already used").waitFor();
   });
 
   it("a change of address is confirmed only after the login to the account that has asked for it", async () => {
@@ -110,7 +110,10 @@ describeInChromium("registration and login", () => {
       expect(await name.count()).toBe(isFirst ? 1 : 0);
       if (isFirst) await name.fill("Sara Real");
       await page.keyboard.press("Enter");
-      await page.getByRole("link", { name: "Continue" }).waitFor();
+      await page.getByText("Your new password is set.").waitFor();
+      await page.getByLabel("Password").fill(password);
+      await page.keyboard.press("Enter");
+      await page.locator("#content h1").waitFor();
       const sara = await rest.login(email, password);
       expect((await rest.as(sara).get("/users/me")).body.displayName).toBe("Sara Real");
     }
@@ -233,12 +236,88 @@ describeInChromium("registration and login", () => {
     expect(await page.locator("html").getAttribute("lang")).toBe("uk");
   });
 
-  it("an incomplete or invalid password reset link shows an explanation", async () => {
+  it("an incomplete reset link shows an explanation, and a used one offers a new link", async () => {
     const page = await open("/reset-password");
     await page.getByRole("alert").getByText("This link is incomplete.").waitFor();
-    const refused = await open(`/reset-password#token=${"nobody-knows-it".repeat(3)}`);
-    await refused.getByLabel("New password").fill("another long password of Zoe");
-    await refused.keyboard.press("Enter");
-    await refused.getByRole("alert").getByText("no longer valid").waitFor();
+    const { email } = await rest.newPerson(admin, "Rosa");
+    await rest.ok(202, rest.post("/auth/forgot-password", { email }));
+    const link = await findLink(email, "reset-password");
+    const reset = {
+      token: link.split("token=")[1],
+      password: "seven quiet owls in a barn",
+    };
+    await rest.ok(204, rest.post("/auth/reset-password", reset));
+    const used = await open(link);
+    await used.getByText("no longer valid").waitFor();
+    await look(used, "reset-used");
+    await used.getByRole("button", { name: "Send me a link" }).click();
+    await used.getByText("is on its way").waitFor();
+    expect(await findLink(email, "reset-password")).not.toBe(link);
+  });
+
+  it("an invitation that was accepted says so, and offers no form", async () => {
+    const { email } = await rest.newPerson(admin, "Ines");
+    const contacts = [{ email, name: "Ines", unit: "A1" }];
+    await rest.ok(
+      200,
+      rest.as(manager).post(`/buildings/${buildingId}/contacts`, { contacts }),
+    );
+    await rest.as(manager).post(`/buildings/${buildingId}/invitations`, {});
+    const page = await open(await findLink(email, "join"));
+    await page.getByRole("button", { name: "Accept the invitation" }).click();
+    await page.getByText("was added to your account").waitFor();
+    await page.reload();
+    await page.getByText("You have already accepted this invitation.").waitFor();
+  });
+});
+
+describeInChromium("lost responses", () => {
+  /** Lets the requests reach the server, but neither their responses nor their cookies the browser. */
+  const loseResponses = (page, path, method) =>
+    page.route(`**/api/v1${path}`, async (route) => {
+      const request = route.request();
+      if (request.method() !== method) return route.continue();
+      const headers = await request.allHeaders();
+      await fetch(request.url(), { method, headers, body: request.postData() });
+      await route.abort();
+    });
+
+  it("a user stays logged in if the response to a refresh was lost more than ten seconds ago", async () => {
+    const page = await logIn(await rest.newPerson(admin, "Lea"), "/app/menu");
+    await loseResponses(page, "/auth/refresh", "POST");
+    await Promise.all([
+      page.waitForEvent("requestfailed", (request) => request.url().endsWith("/refresh")),
+      page.reload(),
+    ]);
+    await page.goto("about:blank");
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+    await clock.advance(13_000);
+    await page.goto(`${rest.url}/app/menu`);
+    await page.getByRole("heading", { name: "Menu" }).waitFor();
+  });
+
+  it("the login page says that the password has changed, also after a reload", async () => {
+    const pia = await rest.newPerson(admin, "Pia");
+    const page = await logIn(pia, "/app/settings/security");
+    await page.getByText("You can't add a passkey here.").waitFor();
+    await loseResponses(page, "/auth/change-password", "POST");
+    await page.getByRole("button", { name: "Change the password" }).click();
+    await page.getByLabel("Current password").fill(pia.password);
+    await page.getByLabel("New password").fill("seven quiet owls in a barn");
+    await page.keyboard.press("Enter");
+    await page.getByText("Your password was changed.").waitFor();
+    await page.reload();
+    await page.getByText("Your password was changed.").waitFor();
+  });
+
+  it("the login page says that the account may have been deleted", async () => {
+    const dora = await rest.newPerson(admin, "Dora");
+    const page = await logIn(dora, "/app/settings");
+    await loseResponses(page, "/users/me", "DELETE");
+    await page.getByRole("button", { name: "Delete my account" }).click();
+    await page.getByLabel("Type your e-mail address").fill(dora.email);
+    await page.keyboard.press("Enter");
+    await page.getByText("Your account may have been deleted").waitFor();
+    await look(page, "login-deleted");
   });
 });

@@ -35,6 +35,18 @@ describe("refresh tokens", () => {
     );
   });
 
+  it("after 10 s, the previous token gets a new successor only if the current one is marked as unused", () => {
+    const decide = (unusedHash, hash = "previous") =>
+      decideRefresh({ ...session, unusedHash }, hash, at(REFRESH_GRACE_MS + 1));
+    // A node of 2.0.0 rotates the token without updating the mark, which then names an earlier token.
+    expect([decide("present"), decide(null), decide("previous")]).toEqual([
+      "reissue",
+      "reused",
+      "reused",
+    ]);
+    expect(decide("present", "replaced")).toBe("reused");
+  });
+
   it("no token works for an ended or expired session", () => {
     for (const hash of ["present", "previous", "long ago"]) {
       expect(decideRefresh({ ...session, endedAt: now }, hash, now)).toBe("ended");

@@ -43,7 +43,8 @@ export const deleteMe = implement(
     checkSessionConfirmed(actor);
     const { userId } = actor;
     await store.inTransaction(async (tx) => {
-      if (!(await deleteAccount(tx, registry, userId))) throw new SessionEndedError();
+      if (!(await deleteAccount(tx, registry, userId, "owner")))
+        throw new SessionEndedError();
     });
     invalidateActorCache(userId);
     return {};
@@ -55,7 +56,8 @@ export const deleteUser = implement(
   async ({ deps: { invalidateActorCache }, params: { id }, actor, store, registry }) => {
     checkSessionConfirmed(actor);
     await store.inTransaction(async (tx) => {
-      if (!(await deleteAccount(tx, registry, id))) throw new NotFoundError("The user");
+      if (!(await deleteAccount(tx, registry, id, "administrator")))
+        throw new NotFoundError("The user");
     });
     invalidateActorCache(id);
     return {};

@@ -43,7 +43,11 @@ async function loadInvitationAndOwner({
 
 export const showInvitation = implement("iam.showInvitation", async (context) => {
   const { invitation, owner } = await loadInvitationAndOwner(context);
-  return { ...invitation, hasAccount: owner !== null };
+  return {
+    ...invitation,
+    hasAccount: owner !== null,
+    isAccepted: invitation.acceptedBy !== null,
+  };
 });
 
 /**

@@ -5,9 +5,26 @@ import { publishEmailVerified, publishUpdated } from "../../events.ts";
 import { type UserDoc, withPassword } from "../../model.ts";
 import { findUser } from "../../repository.ts";
 import { endAccess } from "../../sessions/end-access.ts";
+import type { ResetClaims } from "../../sessions/tokens.ts";
 import { hashPassword, hasPassword } from "../hash.ts";
 import { toResetClaims } from "../reset.ts";
 import { checkPassword } from "../strength.ts";
+
+/** @throws ResetTokenError if the password or the address has changed since the token was made */
+function checkClaims(user: UserDoc | null, claims: ResetClaims): asserts user is UserDoc {
+  if (!user || !isDeepStrictEqual(toResetClaims(user), claims))
+    throw new ResetTokenError();
+}
+
+export const checkReset = implement(
+  "iam.checkReset",
+  async ({ deps, params, store, now }) => {
+    const { tokens } = await deps.loadSecrets();
+    const claims = await tokens.readReset(params.token, now);
+    checkClaims(await findUser(store.db, claims.userId), claims);
+    return {};
+  },
+);
 
 export const resetPassword = implement(
   "iam.resetPassword",
@@ -23,10 +40,8 @@ export const resetPassword = implement(
     const claims = await tokens.readReset(token, now);
     const { userId } = claims;
     logAccount(userId);
-    const fitsToken = (user: UserDoc): boolean =>
-      isDeepStrictEqual(toResetClaims(user), claims);
     const account = await findUser(store.db, userId);
-    if (!account || !fitsToken(account)) throw new ResetTokenError();
+    checkClaims(account, claims);
     await checkPassword(password, [
       account.email,
       profile.displayName ?? account.displayName,
@@ -37,7 +52,7 @@ export const resetPassword = implement(
       const updatedUser = await endAccess(tx, userId, cause, (user) => {
         // Checks again inside the transaction. If two requests use the same token at once, the second one finds the
         // password changed, and fails.
-        if (!fitsToken(user)) throw new ResetTokenError();
+        checkClaims(user, claims);
         // The reset token came by e-mail, so using it also verifies the address.
         const emailVerifiedAt = user.emailVerifiedAt ?? now;
         return { ...profile, ...withPassword(passwordHash), emailVerifiedAt };

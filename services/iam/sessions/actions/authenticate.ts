@@ -1,7 +1,7 @@
 import type { Actor } from "#shared/actor";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { createIdLoader } from "#shared/mongo/by-id";
-import { SessionEndedError } from "../../errors.ts";
+import { SessionEndedError, TokenExpiredError } from "../../errors.ts";
 import { applySecondFactorRule, isSessionConfirmed, toActor } from "../../model.ts";
 import { sessions, users } from "../../repository.ts";
 
@@ -20,7 +20,7 @@ async function loadActor(context: ActionContext<"iam.authenticate">): Promise<Ac
   const { deps, params, store, now } = context;
   const { loadSecrets, managersNeedSecondFactor } = deps;
   const { tokens } = await loadSecrets();
-  const { userId, sessionId, sessionVersion } = await tokens.readAccess(
+  const { userId, sessionId, sessionVersion, issuedWith } = await tokens.readAccess(
     params.token,
     now,
   );
@@ -35,6 +35,16 @@ async function loadActor(context: ActionContext<"iam.authenticate">): Promise<Ac
     session.userId !== userId;
   if (hasEnded || !user || user.sessionVersion !== sessionVersion)
     throw new SessionEndedError();
+  // A reissue ends the earlier access tokens. Their holder must refresh, which ends the session if they have the
+  // replaced refresh token.
+  if (issuedWith && issuedWith.reissueCount < (session.reissueCount ?? 0))
+    throw new TokenExpiredError();
+  // The first use proves that the response to the refresh has arrived. Later requests write nothing.
+  if (issuedWith && issuedWith.tokenHash === session.unusedHash)
+    await sessions(store.db).updateOne(
+      { _id: sessionId, unusedHash: issuedWith.tokenHash },
+      { $set: { unusedHash: null } },
+    );
   const actor = toActor(
     managersNeedSecondFactor ? applySecondFactorRule(user, session) : user,
     sessionId,
