@@ -11,6 +11,7 @@ import { inCurrentBuilding } from "../shell/router.tsx";
 import { t } from "../shell/words.ts";
 import { Loading, WhenLoaded } from "../ui/loaded.tsx";
 import { Page, Tabs } from "../ui/page.tsx";
+import { ResidentsHelp, t as residents } from "./residents.tsx";
 import { findSection } from "./sections.ts";
 
 type HelpPage = Record<"name" | "lang" | "title" | "html", string>;
@@ -25,7 +26,7 @@ async function fetchPages(): Promise<HelpPage[]> {
 
 export default function Help(): VNode {
   const { query, route } = useLocation();
-  const { me, isStaff } = usePerson();
+  const { me, isStaff, isProvider } = usePerson();
   const isForStaff = isStaff || isAdmin(me);
   const pages = useQuery({
     queryKey: ["help", language()],
@@ -35,8 +36,8 @@ export default function Help(): VNode {
   useEffect(() => {
     if (query.page) return;
     const target = { page: "managers", ...findSection(query.view ?? "") };
-    const isSuitable = isForStaff || target.page !== "managers";
-    route(withQuery("/app/help", isSuitable ? target : { page: "portal" }), true);
+    const ownPage = { page: isProvider ? "portal" : "residents" };
+    route(withQuery("/app/help", isForStaff ? target : ownPage), true);
   }, [query]);
   if (!query.page) return <Loading />;
   return (
@@ -63,14 +64,27 @@ function Article({
   }
   // The shell scrolls a new view to its top, so the section is shown one frame later.
   useEffect(() => void requestAnimationFrame(showSection), [page, section]);
+  const shownPages = pages.map((tab) =>
+    isForStaff || tab.name !== "managers"
+      ? tab
+      : { name: "residents", title: residents.title },
+  );
+  const tabs = (
+    <Tabs
+      label={t.help}
+      tabs={shownPages.map((tab) => [`/app/help?page=${tab.name}`, tab.title])}
+    />
+  );
+  if (page === "residents")
+    return (
+      <Page title={residents.title}>
+        {tabs}
+        <ResidentsHelp />
+      </Page>
+    );
   return (
     <Page title={title}>
-      <Tabs
-        label={t.help}
-        tabs={pages
-          .filter(({ name }) => isForStaff || name !== "managers")
-          .map((tab) => [`/app/help?page=${tab.name}`, tab.title])}
-      />
+      {tabs}
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: Enter on a link also fires a click. */}
       <article
         class="help card card-body d-block"

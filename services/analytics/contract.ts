@@ -170,6 +170,13 @@ export const analytics = defineContract({
         aggregateId: filterText(
           "Only events about the object with this id, such as a ticket or a booking.",
         ),
+        shortId: Type.Optional(
+          Type.String({
+            pattern: "^[0-9a-f]{8}$",
+            description:
+              "Only events whose own id, request, object, actor or building ends in these characters. It searches the newest 100,000 events.",
+          }),
+        ),
         ...timeRange,
         ...pagingParams,
       },

@@ -13,10 +13,10 @@ export type PostView = Static<typeof PostSchema>;
 
 const LANGUAGE_SAMPLE_LENGTH = 500;
 
-const viewText = (doc: ContentDoc, people: PeopleById) => ({
+const viewText = (doc: ContentDoc, people: PeopleById, locale?: string) => ({
   ...viewResource(doc),
   buildingId: doc.buildingId,
-  ...viewAuthor(doc, people),
+  ...viewAuthor(doc, people, locale),
   body: doc.body,
   files: doc.files ?? [],
   mentions: doc.mentions,
@@ -43,6 +43,7 @@ export function viewPost(
   doc: PostDoc,
   people: PeopleById,
   isReadable = doc.status !== "removed",
+  locale?: string,
 ): PostView {
   const { kind, audience, public: isPublic, title, summary } = doc;
   const postFields = {
@@ -58,7 +59,7 @@ export function viewPost(
     `${title}\n${doc.body}`.slice(0, LANGUAGE_SAMPLE_LENGTH),
   );
   return {
-    ...viewText(doc, people),
+    ...viewText(doc, people, locale),
     ...postFields,
     title,
     summary,
@@ -93,14 +94,20 @@ export const viewComment = (
   doc: CommentDoc,
   people: PeopleById,
   isReadable: boolean,
+  locale?: string,
 ) => ({
-  ...(isReadable ? viewText(doc, people) : viewPlaceholder(doc)),
+  ...(isReadable ? viewText(doc, people, locale) : viewPlaceholder(doc)),
   postId: doc.postId,
 });
 
-export function viewMessage(doc: MessageDoc, people: PeopleById, isReadable: boolean) {
+export function viewMessage(
+  doc: MessageDoc,
+  people: PeopleById,
+  isReadable: boolean,
+  locale?: string,
+) {
   const { authorId, authorName, ...rest } = isReadable
-    ? viewText(doc, people)
+    ? viewText(doc, people, locale)
     : viewPlaceholder(doc);
   return {
     ...rest,

@@ -1,4 +1,4 @@
-import type { Filter } from "mongodb";
+import type { Db, Filter } from "mongodb";
 import { firstIdAt } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
@@ -12,12 +12,26 @@ import { viewLoggedEvent } from "../views.ts";
  */
 const MAX_ID_SKEW_MS = 3_600_000;
 
-export const listEvents = implement("analytics.listEvents", ({ params, store }) => {
-  const { eventType, correlationId, aggregateId, from, to } = params;
+/** No index finds the end of an id, so a search for one reads at most this many events. */
+const MAX_SEARCHED_EVENTS = 100_000;
+const ID_FIELDS = ["_id", "correlationId", "aggregateId", "actorId", "buildingId"];
+
+async function buildShortIdFilter(db: Db, shortId: string): Promise<Filter<EventDoc>> {
+  const newestSkipped = await events(db).findOne(
+    {},
+    { projection: { _id: 1 }, sort: { _id: -1 }, skip: MAX_SEARCHED_EVENTS },
+  );
+  const matches = ID_FIELDS.map((field) => ({ [field]: { $regex: `${shortId}$` } }));
+  return { $and: [{ _id: { $gt: newestSkipped?._id ?? "" } }, { $or: matches }] };
+}
+
+export const listEvents = implement("analytics.listEvents", async ({ params, store }) => {
+  const { eventType, correlationId, aggregateId, shortId, from, to } = params;
   const filter: Filter<EventDoc> = {
     ...(eventType !== undefined && { eventType }),
     ...(correlationId !== undefined && { correlationId }),
     ...(aggregateId !== undefined && { aggregateId }),
+    ...(shortId !== undefined && (await buildShortIdFilter(store.db, shortId))),
     ...((from !== undefined || to !== undefined) && {
       // The ids are UUIDv7 and sort by time, so a range of `_id` narrows the search without an index on `timestamp`.
       _id: {

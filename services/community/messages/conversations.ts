@@ -2,10 +2,12 @@
  * Pure functions for private conversations and blocks: who takes part, who receives a message, and how many messages
  * are unread.
  */
+
+import { formerResident } from "#shared/directory/names";
 import { type ResourceDoc, viewResource } from "#shared/fields";
 import { revise } from "#shared/revise";
 import { MessageBlockedError, NobodyLeftError } from "../errors.ts";
-import { FORMER_RESIDENT_NAME, hasLeft, type PeopleById } from "../people/people.ts";
+import { hasLeft, type PeopleById } from "../people/people.ts";
 
 export interface Participant {
   /** The participant's user id, or null if the participant has deleted their account. */
@@ -190,12 +192,13 @@ export function viewConversation(
   doc: ConversationDoc,
   people: PeopleById,
   userId: string,
+  locale?: string,
 ) {
   const participants = withLeftFlags(doc, people).participants.map((participant) => {
     const name = people.get(participant.userId ?? "")?.displayName ?? "";
     return {
       userId: participant.left ? null : participant.userId,
-      name: participant.left ? FORMER_RESIDENT_NAME : name,
+      name: participant.left ? formerResident(locale) : name,
       left: participant.left,
     };
   });

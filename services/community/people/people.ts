@@ -2,8 +2,10 @@
  * The directory: this service's own copy of each person's name, roles and residencies. It is built from the events of
  * the `iam` and `residency` services.
  */
+
 import { can } from "#shared/access/rights";
 import type { Role } from "#shared/actor";
+import { formerResident } from "#shared/directory/names";
 import type { AudienceRole } from "../texts/audience.ts";
 
 export interface StoredResidency {
@@ -146,18 +148,17 @@ export function viewMember(person: PersonDoc, buildingId: string) {
   return { userId: person._id, displayName: person.displayName, roles };
 }
 
-export const FORMER_RESIDENT_NAME = "Former resident";
-
 /**
  * Returns the author's id and name for a response. An author who has left the building is shown as "Former resident",
- * without an id.
+ * in the reader's language and without an id.
  */
 export function viewAuthor(
   { authorId, buildingId }: { authorId: string | null; buildingId: string },
   people: PeopleById,
+  locale?: string,
 ): { authorId: string | null; authorName: string } {
   const person = authorId === null ? undefined : people.get(authorId);
   if (authorId === null || (person && hasLeft(person, buildingId)))
-    return { authorId: null, authorName: FORMER_RESIDENT_NAME };
+    return { authorId: null, authorName: formerResident(locale) };
   return { authorId, authorName: person?.displayName ?? "" };
 }

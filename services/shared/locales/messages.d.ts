@@ -489,6 +489,10 @@ export type Messages = {
     "title": string;
     "body": (values: { change: string | boolean; isPushOff: string | boolean; remaining: string | boolean; hasPasskeys: string | boolean; passkeys: string | number; hasKeys: string | boolean; keys: string | number; hasWebhooks: string | boolean; webhooks: string | number; hasFeeds: string | boolean; feeds: string | number; link: string | number }) => string;
   };
+  "notifications/account_deleted": {
+    "title": string;
+    "body": (values: { isByReader: string | boolean }) => string;
+  };
   "notifications/iban_changed": {
     "title": (values: { hasBuilding: string | boolean; hasName: string | boolean; name: string | number; hasBefore: string | boolean; building: string | number }) => string;
     "body": (values: { hasAfter: string | boolean; after: string | number; hasBefore: string | boolean; before: string | number; hasBuilding: string | boolean; isByReader: string | boolean; hasName: string | boolean; name: string | number }) => string;

@@ -24,6 +24,15 @@ it("logs an event only once when it is delivered twice", async () => {
   expect(items).toMatchObject([{ eventId, payload }]);
 });
 
+it("finds events by the end of one of their ids", async () => {
+  const eventId = newId();
+  await analytics.deliver("user.created", userCreated(newId()), { eventId });
+  const find = async (shortId) =>
+    (await analytics.as(newActor("admin"))("analytics.listEvents", { shortId })).items;
+  expect(await find(eventId.slice(-8))).toMatchObject([{ eventId }]);
+  expect(await find(eventId.slice(0, 8))).toEqual([]);
+});
+
 it("a manager's event counts include only their own building", async () => {
   const id = newId();
   for (const buildingId of [id, newId()])

@@ -291,6 +291,23 @@ it("a moderator's note on a hidden comment is shown only to its author, and is e
   expect(await findCase()).not.toHaveProperty("noteForAuthor");
 });
 
+it("names a deleted author in the reader's language", async () => {
+  const dora = newResident(buildingId, unitId);
+  const { id } = await community.as(dora)("community.createPost", {
+    buildingId,
+    title: "Bye",
+    body: "I am moving.",
+  });
+  await community.as(dora)("community.createComment", { id, body: "Tomorrow." });
+  await community.deliver("user.deleted", { userId: dora.userId, version: 2 });
+  const asReader = community.as({ ...ben, locale: "uk" });
+  const former = { authorName: "Колишній мешканець" };
+  expect(await asReader("community.getPost", { id })).toMatchObject(former);
+  expect((await asReader("community.listComments", { id })).items).toMatchObject([
+    former,
+  ]);
+});
+
 it("the conversation list shows the newest message that is not deleted", async () => {
   const [asAnn, asBen] = [community.as(ann), community.as(ben)];
   const { id } = await asAnn("community.createConversation", {

@@ -202,6 +202,7 @@ describeInChromium("the operators' console", () => {
   });
 
   it("an operator pauses and resumes a consumer and a job type", async () => {
+    const { unitId } = await rest.newBuilding(admin, "Ash");
     const page = await logIn(ADMIN.email, ADMIN.password);
     const dialogMessages: string[] = [];
     page.on("dialog", (dialog) => {
@@ -214,6 +215,18 @@ describeInChromium("the operators' console", () => {
     await press("button", "Pause the consumer of search");
     await page
       .getByRole("cell", { name: /paused .* by Administrator.*<b>Broken/ })
+      .waitFor();
+    await page.setViewportSize({ width: 1_280, height: 800 });
+    await page.goto(`${rest.url}/console#/queues`);
+    await page.getByRole("link", { name: "tickets.q" }).waitFor();
+    await page.getByRole("cell", { name: /by Administrator/ }).waitFor();
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(1_280);
+    const about = { unitId, category: "other", title: "A tap", description: "It drips." };
+    const { id } = (await rest.ok(201, rest.as(admin).post("/tickets", about))).body;
+    await page.goto(`${rest.url}/console#/newest/ticket.created?aggregateId=${id}`);
+    await page
+      .locator("li.next")
+      .filter({ hasText: /search\s+waiting.*paused.*Broken/s })
       .waitFor();
     await press("link", "Overview");
     await page.getByRole("link", { name: "search.q paused" }).waitFor();
@@ -246,7 +259,7 @@ describeInChromium("the operators' console", () => {
     expect(faults).toEqual([]);
   });
 
-  it("the search box finds an aggregate, an event and a request by id", async () => {
+  it("the search box finds an aggregate, an event and a request by a complete or short id", async () => {
     const { buildingId, unitId } = await rest.newBuilding(admin, "Elm");
     const page = await logIn(ADMIN.email, ADMIN.password);
     const find = async (id: string) => {
@@ -260,9 +273,9 @@ describeInChromium("the operators' console", () => {
       async () => (await rest.as(admin).get(events)).body.items[0],
       { message: "the ticket in the event log" },
     );
-    await find(ticket.body.id);
+    await find(ticket.body.id.slice(-8));
     await page.getByRole("heading", { name: "Events about" }).waitFor();
-    await find(logged.eventId);
+    await find(`…${logged.eventId.slice(-8)}`);
     await page.getByRole("heading", { level: 1, name: "ticket.created" }).waitFor();
     await page.getByText("Committed by tickets").waitFor();
     await page.getByText("Elm", { exact: false }).first().waitFor();

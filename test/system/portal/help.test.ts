@@ -16,12 +16,14 @@ const waitForSection = (page, title) =>
   }, title);
 
 describeInChromium("the help", () => {
-  it("a resident opens the page about the portal from the menu, and is not offered the managers' guide", async () => {
+  it("a resident opens the residents' help in her language from the menu, and is not offered the managers' guide", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     await rest.moveIn(ann, manager, unitId);
+    await rest.ok(200, rest.as(ann).patch("/users/me", { locale: "uk" }));
     const page = await logIn(ann, "/app/menu");
-    await follow(page, "Help");
-    await page.getByRole("heading", { name: "The portal", exact: true }).waitFor();
+    await follow(page, "Довідка");
+    await page.getByRole("heading", { name: "Як повідомити про проблему" }).waitFor();
+    await look(page, "help-resident");
     expect(await page.locator("nav a[href$=managers]").count()).toBe(0);
   });
 

@@ -60,7 +60,7 @@ export function decideSending(
   if (pendingCanaries > 0 && failedCount > 0)
     return {
       kind: "pause",
-      note: `${describeFailures(failedCount)} before the canary was handled.`,
+      note: `${describeFailures(failedCount)} in the trial (canary), so the others wait. Look at the error, and fix its cause. Then resume the operation, which tries the next letter first, or stop it.`,
     };
   if (stopAfterFailures !== null && failedCount >= stopAfterFailures)
     return {

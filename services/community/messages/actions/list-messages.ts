@@ -26,7 +26,12 @@ export const listMessages = implement(
     const isReadable = (status: string, authorId: string | null) =>
       status === "visible" || (status === "hidden" && authorId === userId);
     const items = page.items.map((message) =>
-      viewMessage(message, people, isReadable(message.status, message.authorId)),
+      viewMessage(
+        message,
+        people,
+        isReadable(message.status, message.authorId),
+        actor.locale,
+      ),
     );
     return { items, nextCursor: page.nextCursor };
   },

@@ -1,6 +1,6 @@
 import type { Db } from "mongodb";
 import { checkVersion, excerpt, NotFoundError } from "#backbone/basics";
-import { buildingsOf } from "#shared/actor";
+import { type Actor, buildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { overwrite } from "#shared/mongo/save";
@@ -25,7 +25,7 @@ async function loadLastMessage(
   db: Db,
   conversationId: string,
   people: PeopleById,
-  userId: string,
+  { userId, locale }: Actor,
 ) {
   const message = await messages(db).findOne(
     {
@@ -36,7 +36,11 @@ async function loadLastMessage(
     { sort: { _id: -1 }, hint: { conversationId: 1, _id: -1 } },
   );
   if (!message) return {};
-  const { authorId: senderId, authorName: senderName } = viewAuthor(message, people);
+  const { authorId: senderId, authorName: senderName } = viewAuthor(
+    message,
+    people,
+    locale,
+  );
   return {
     lastMessage: { senderId, senderName, excerpt: excerpt(message.body, EXCERPT_LENGTH) },
   };
@@ -63,8 +67,8 @@ export const listConversations = implement(
     const people = await loadPeopleById(db, listParticipantIds(page.items));
     const correctedConversations = await correctUnreadCounts(db, page.items, userId);
     const items = correctedConversations.map(async (conversation) => ({
-      ...viewConversation(conversation, people, userId),
-      ...(await loadLastMessage(db, conversation._id, people, userId)),
+      ...viewConversation(conversation, people, userId, actor.locale),
+      ...(await loadLastMessage(db, conversation._id, people, actor)),
     }));
     return { ...page, items: await Promise.all(items) };
   },
@@ -83,6 +87,7 @@ export const getConversation = implement(
       correctedConversation,
       await loadPeopleById(db, listParticipantIds([conversation])),
       actor.userId,
+      actor.locale,
     );
   },
 );
@@ -108,7 +113,7 @@ export const readConversation = implement(
       const after = markRead(before, userId, unread, tx.now);
       await overwrite(tx, conversations, after);
       const [corrected = after] = await correctUnreadCounts(store.db, [after], userId);
-      return viewConversation(corrected, people, userId);
+      return viewConversation(corrected, people, userId, actor.locale);
     });
   },
 );

@@ -62,6 +62,7 @@ export const listCases = implement(
       const author = viewAuthor(
         { authorId: doc?.authorId ?? null, buildingId: moderationCase.buildingId },
         people,
+        actor.locale,
       );
       const { title = null } = (doc ?? {}) as Partial<PostDoc>;
       return {

@@ -10,7 +10,12 @@ export const getPost = implement(
   "community.getPost",
   async ({ params, actor, call, store: { db } }) => {
     const post = await findPost(db, params.id, await loadViewer(db, actor, call));
-    const view = viewPost(post, await loadPeopleById(db, [post.authorId]));
+    const view = viewPost(
+      post,
+      await loadPeopleById(db, [post.authorId]),
+      undefined,
+      actor.locale,
+    );
     if (!belongsTo(actor, post.buildingId)) return withoutSummary(view);
     return {
       ...view,

@@ -26,7 +26,7 @@ export const listComments = implement(
     );
     const reviews = await loadReviews(db, page.items, actor);
     const items = page.items.map((comment) => ({
-      ...viewComment(comment, people, mayRead(comment, actor)),
+      ...viewComment(comment, people, mayRead(comment, actor), actor.locale),
       ...reviews.get(comment._id),
     }));
     return { items, nextCursor: page.nextCursor };

@@ -63,7 +63,7 @@ export const listPosts = implement("community.listPosts", async (context) => {
     countReaders(db, actor, page.items),
   ]);
   const items = page.items.map((post) => {
-    const view = viewPost(post, people, mayRead(post, actor));
+    const view = viewPost(post, people, mayRead(post, actor), actor.locale);
     return belongsTo(actor, post.buildingId)
       ? {
           ...view,

@@ -6,6 +6,7 @@ import { api } from "../api.js";
 import { renderDemoGuide } from "../demo.js";
 import { drawId, drawName } from "../id.js";
 import { html, nothing } from "../lit-html.js";
+import { drawPause, loadPauses } from "../pauses.js";
 import { timeline } from "../timeline.js";
 import {
   badge,
@@ -118,9 +119,9 @@ const UNPUBLISHED_HINTS = {
 /**
  * Returns the timeline's entry for what the event still waits for, or undefined if all consumers have finished.
  * @param {any} eventHistory
- * @returns {import("../timeline.js").Moment | undefined}
+ * @returns {Promise<import("../timeline.js").Moment | undefined>}
  */
-function buildPendingEntry({ published, consumers }) {
+async function buildPendingEntry({ published, consumers }) {
   if (published.state !== "published")
     return {
       at: null,
@@ -131,10 +132,14 @@ function buildPendingEntry({ published, consumers }) {
     ["waiting", "retrying", "replaying", "unknown"].includes(state),
   );
   if (pendingConsumers.length === 0) return undefined;
-  const states = pendingConsumers.map(
-    (/** @type {any} */ consumer) =>
-      html`<span class="service">${consumer.service} ${badge(consumer.state)}</span>`,
-  );
+  /** @type {{ items: any[] }} */
+  const { items: pauses } = await loadPauses();
+  const states = pendingConsumers.map((/** @type {any} */ consumer) => {
+    const pause = pauses.find(
+      ({ service, kind }) => service === consumer.service && !kind,
+    );
+    return html`<span class="service">${consumer.service} ${badge(consumer.state)} ${pause ? drawPause(pause, pause) : nothing}</span>`;
+  });
   return { at: null, what: html`${states}` };
 }
 
@@ -169,7 +174,7 @@ export async function event({ id, pause, reload }) {
       ["Building", drawName(eventHistory.buildingId)],
     ])}
     <h2>What became of it</h2>
-    ${timeline(moments, buildPendingEntry(eventHistory))}
+    ${timeline(moments, await buildPendingEntry(eventHistory))}
     <h2>Consumers</h2>
     ${table(
       eventHistory.consumers,

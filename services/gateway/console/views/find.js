@@ -18,8 +18,34 @@ function ignoreNotFound(error) {
 /** @param {string} path @returns {Promise<any>} */
 const fetchIfExists = (path) => api("GET", path).catch(ignoreNotFound);
 
+/** Matches an id as the console shows it, such as `…0000abcd` or `search:…0000abcd`. The dots are optional. */
+const SHORT_ID = /^([\w-]{1,64}:)?(?:…|\.{3})?([0-9a-f]{8})$/;
+
+/**
+ * Returns the complete ids in the event log that end like a short id.
+ * @param {string} id
+ */
+async function completeId(id) {
+  const [, consumer = "", shortId] = SHORT_ID.exec(id) ?? [];
+  if (!shortId) return [];
+  /** @type {{ items: object[] }} */
+  const { items } = await api("GET", `/ops/events${toQueryString({ shortId })}`);
+  const ids = items
+    .flatMap(Object.values)
+    .filter((value) => value !== shortId && String(value).endsWith(shortId));
+  return [...new Set(ids)].map((fullId) => consumer + fullId);
+}
+
 /** @param {{ id: string }} visit */
 export async function find({ id }) {
+  const routes = (await completeId(id)).map((fullId) => ({
+    fullId,
+    route: `/find/${encodeURIComponent(fullId)}`,
+  }));
+  if (routes.length > 1)
+    return html`<h1>Several ids end like ${id}</h1>
+      ${routes.map(({ fullId, route }) => html`<p><a href="#${route}"><code>${fullId}</code></a></p>`)}`;
+  if (routes[0]) return redirect(routes[0].route);
   const encodedId = encodeURIComponent(id);
   // Only a dead letter's id contains a colon. It consists of the consumer's name and the event's id, as in
   // `search:0198…`.
@@ -37,8 +63,8 @@ export async function find({ id }) {
   if (operation) return redirect(`/bulk/${encodedId}`);
   return html`<h1>Nothing found</h1>
     <p>The event log contains nothing with the id <code>${id}</code>.</p>
-    <p class="hint">The log keeps events for EVENT_LOG_RETENTION_DAYS. Enter the complete id; ids of dead letters begin with the
-    consumer.</p>`;
+    <p class="hint">The log keeps events for EVENT_LOG_RETENTION_DAYS. A short id finds only the newest 100,000 events, so copy the
+    complete id for an older one. Ids of dead letters begin with the consumer.</p>`;
 }
 
 /**

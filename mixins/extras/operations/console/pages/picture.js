@@ -36,7 +36,7 @@ export const drawQueueTable = (queues) =>
         (queue) => html`<a href=${deadLettersUrl(queue)}>${queue.deadLetters}</a>`,
         "number",
       ],
-      ["Pause", (queue) => drawPause(queue, queue.pause)],
+      ["Pause", (queue) => drawPause(queue, queue.pause), "prose"],
     ],
     "No service consumes events.",
   );
