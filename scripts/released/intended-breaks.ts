@@ -9,6 +9,10 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "An action that a handler or a transaction calls may not write": [],
   "The library rejects more silent mistakes": ["peer amqplib: it was removed"],
   "Options without effect are gone": [
+    "route POST /api/v1/auth/register: takes /body/application/json/password: it was removed",
+    "route POST /api/v1/auth/confirm-email: takes /body/application/json/requireLogin: it was removed",
+    "action iam.register: takes /password: it was removed",
+    "action iam.confirmEmail: takes /requireLogin: it was removed",
     `type BackboneOptions: Type '"defaults"' is not assignable to type 'keyof BackboneOptions'.`,
     "route GET /api/v1/buildings/{id}/fee-corrections: takes /query askAllNotes: it was removed",
     "route POST /api/v1/buildings/{id}/fee-corrections: takes /body/application/json/askAllNotes: it was removed",

@@ -95,6 +95,11 @@ export const PROBLEM_SCHEMA: JsonObject = {
         },
       },
     },
+    reason: {
+      type: "string",
+      description:
+        "With status 401 for a refresh: why the session was ended, such as `password_changed`.",
+    },
     legal: {
       type: "array",
       items: { type: "string" },

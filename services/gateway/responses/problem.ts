@@ -18,6 +18,8 @@ export interface Problem {
   /** The id of the request's trace. It is set only if tracing is enabled. */
   traceId?: string;
   errors?: FieldError[];
+  /** With status 401: why the session was ended. */
+  reason?: string;
   /** With status 409: the state transitions that are allowed (legal) from the resource's current status. */
   legal?: string[];
   /** With status 409: the resource's current version. */
@@ -81,6 +83,7 @@ export function toProblemResponse(
       ...(code && { code }),
       ...(values && { values }),
     }));
+  if (status === 401 && typeof data.reason === "string") problem.reason = data.reason;
   if (isStringArray(data.legal)) problem.legal = data.legal;
   if (typeof data.current === "number") problem.current = data.current;
   if (isObjectArray(data.conflicts)) problem.conflicts = data.conflicts;

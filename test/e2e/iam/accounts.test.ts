@@ -54,7 +54,10 @@ describe("passwords", () => {
       const refreshed = await rest.post("/auth/refresh", {
         refreshToken: session.refreshToken,
       });
-      expect(refreshed).toMatchObject({ status: 401, body: { code: "SESSION_ENDED" } });
+      expect(refreshed).toMatchObject({
+        status: 401,
+        body: { code: "SESSION_ENDED", reason: "password_changed" },
+      });
     }
     expect((await login(ann.email, ann.password)).status).toBe(401);
     expect((await login(ann.email, NEW_PASSWORD)).status).toBe(200);

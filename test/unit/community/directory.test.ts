@@ -5,7 +5,6 @@ import * as fc from "fast-check";
 import type { Role } from "#shared/actor";
 import {
   buildTombstone,
-  FORMER_RESIDENT_NAME,
   hasLeft,
   isMember,
   newPerson,
@@ -130,12 +129,12 @@ describe("building directory", () => {
       viewAuthor({ authorId, buildingId }, people);
     expect(showAuthor("ann")).toEqual({
       authorId: null,
-      authorName: FORMER_RESIDENT_NAME,
+      authorName: "Former resident",
     });
     expect(showAuthor("ann", "oak")).toEqual({ authorId: "ann", authorName: "Ann" });
     expect(showAuthor(null)).toEqual({
       authorId: null,
-      authorName: FORMER_RESIDENT_NAME,
+      authorName: "Former resident",
     });
     expect(showAuthor("new")).toEqual({ authorId: "new", authorName: "" });
   });

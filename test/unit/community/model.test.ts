@@ -27,11 +27,7 @@ import {
   newCase,
   updateCase,
 } from "../../../services/community/moderation/moderation.ts";
-import {
-  FORMER_RESIDENT_NAME,
-  newPerson,
-  withName,
-} from "../../../services/community/people/people.ts";
+import { newPerson, withName } from "../../../services/community/people/people.ts";
 import { caseStates, contentStates } from "../../../services/community/states.ts";
 import { viewComment, viewPost } from "../../../services/community/views.ts";
 
@@ -260,7 +256,7 @@ describe("conversations", () => {
       viewConversation(afterLeaving, new Map([["ann", ann]]), "ann").participants,
     ).toEqual([
       { userId: "ann", name: "Ann", left: false },
-      { userId: null, name: FORMER_RESIDENT_NAME, left: true },
+      { userId: null, name: "Former resident", left: true },
       { userId: "cleo", name: "", left: false },
     ]);
   });
