@@ -1,6 +1,7 @@
 import { render } from "preact";
 import { queryClient } from "./api/hooks.ts";
 import { reloadWhenReachable } from "./api/reconnect.ts";
+import { checkRelease } from "./api/release.ts";
 import { retryLogout } from "./api/session.ts";
 import { loadTexts } from "./language/texts.ts";
 import { App } from "./shell/app.tsx";
@@ -19,6 +20,7 @@ setTheme(darkModeQuery.matches);
 
 addEventListener("sessionchange", () => queryClient.clear());
 addEventListener("online", retryLogout);
+document.addEventListener("visibilitychange", () => document.hidden || checkRelease());
 void retryLogout();
 dropExpiredFiles();
 watchHistory();

@@ -1,11 +1,11 @@
 /** Sends requests through the generated API client. Paths are written as in the API reference, without `/api/v1`. */
 
-import { hasSecretParam } from "#shared/secret-params";
 import { createClient, type paths } from "../../clients/typescript/src/index.ts";
-import { getIdempotencyKey } from "./idempotency-keys.ts";
-import { ApiError } from "./problem.ts";
+import { ApiError, TIMED_OUT } from "./problem.ts";
 import { withRetries } from "./retries.ts";
+import { type Amendment, sendOnce, type Write } from "./send-once.ts";
 import { afterPendingLogout, getAccessToken, REFRESH_COOKIE_HEADER } from "./session.ts";
+import { newKey, type RequestInput } from "./submissions.ts";
 
 export type * from "../../clients/typescript/src/schema.ts";
 
@@ -51,6 +51,12 @@ export interface Input<M extends Method, P extends Path<M>> {
   file?: File;
   /** The version of the record that the user has seen. The server responds with 412 if the record has changed since. */
   version?: number;
+  /**
+   * Names a request that a repeated submission may add, leave out or send at another position, such as one of several
+   * photos. A part is never taken for an edit of another request.
+   */
+  part?: string;
+  amend?: Amendment<ResponseBody<M, P>>;
 }
 export type ResponseBody<M extends Method, P extends Path<M>> = Paths[P][M] extends {
   responses: infer R;
@@ -58,13 +64,7 @@ export type ResponseBody<M extends Method, P extends Path<M>> = Paths[P][M] exte
   ? JsonContent<R[keyof R & (200 | 201 | 202 | 204)]>
   : never;
 
-interface AnyInput {
-  path?: unknown;
-  query?: unknown;
-  body?: unknown;
-  file?: File;
-  version?: number;
-}
+type AnyInput = RequestInput & Pick<Write, "file" | "part" | "amend">;
 interface HttpResult {
   data?: unknown;
   error?: unknown;
@@ -77,54 +77,94 @@ const request = createClient({ url: location.origin }).request as unknown as Req
  * Returns whether a failed request is safe to retry. POST requests to `/auth/` are not, because most of these routes
  * ignore the idempotency key and would run twice.
  */
-const isRepeatable = (method: Method, path: string): boolean =>
+const isRepeatable = (method: string, path: string): boolean =>
   method !== "post" || !path.startsWith("/auth/");
 
 /**
- * Marking as read can be repeated, and runs in the background. With a key, it could become part of a user's action that
- * fails, and the next such request would then be taken for a retry.
+ * Matches the POST routes that are no step of a submission: those that only read or mark as read, which views call in
+ * the background, and those that ignore the idempotency key.
  */
-const needsKey = (method: Method, path: string): boolean =>
-  method === "post" && path !== "/notifications/read-subjects";
+const NO_STEP_PATTERN =
+  /^\/(auth|ai)\/|^\/(danger-checks|file-links|avatar-links)$|\/(read|read-subjects|locate|options)$/;
+
+const isStep = ({ method, path, input }: Write): boolean =>
+  method !== "get" && !NO_STEP_PATTERN.test(path) && !Object(input.query).dryRun;
+
+/** The time limit of a small request. The server gives up after 10 seconds, unless its operator has changed that. */
+const TIME_LIMIT_MS = 30_000;
+/** How long the server may work on a file that is no picture, such as a bank statement. */
+const FILE_WORK_MS = 120_000;
+/** The speed of a very weak mobile connection. */
+const SLOWEST_BYTES_PER_MS = 10;
+
+function getTimeLimit({ file, input }: Write): number {
+  const bytes = file?.size ?? JSON.stringify(input).length;
+  const workMs = file && !file.type.startsWith("image/") ? FILE_WORK_MS : 0;
+  return TIME_LIMIT_MS + workMs + Math.ceil(bytes / SLOWEST_BYTES_PER_MS);
+}
+
+/** Marks an error that has occurred before the request could leave the browser. */
+function throwUnsent(error: unknown): never {
+  if (error instanceof ApiError) error.mayHaveArrived = false;
+  throw error;
+}
 
 async function send(
-  method: Method,
-  path: string,
-  { body, file, version, ...params }: AnyInput,
+  write: Write,
   parseAs: "json" | "blob",
+  key = newKey(),
+  isLookup = false,
 ): Promise<HttpResult> {
-  const fingerprint = JSON.stringify([
-    path,
-    params,
-    body,
-    file?.name,
-    file?.size,
-    file?.lastModified,
-  ]);
+  const { method, path, file } = write;
+  const { body, version, ...params } = write.input;
   const headers = {
     ...(path.startsWith("/auth/") && REFRESH_COOKIE_HEADER),
-    ...(needsKey(method, path) && {
-      "Idempotency-Key": getIdempotencyKey(fingerprint, hasSecretParam(body)),
-    }),
+    ...(method === "post" && { "Idempotency-Key": key }),
+    ...(isLookup && { "Idempotency-Replay": "only" }),
     ...(version !== undefined && { "If-Match": `"${version}"` }),
   };
-  const sendOnce = async (rejectedToken?: string): Promise<HttpResult> => {
-    const token = await getAccessToken(rejectedToken);
-    const start = () =>
-      request(method, `/api/v1${path}`, {
-        params,
-        parseAs,
-        headers: { ...headers, ...(token && { Authorization: `Bearer ${token}` }) },
-        body: file ? toFormData(file) : body,
-      }).catch(() => Promise.reject(new ApiError(0)));
-    const result = await (path.endsWith("/login") ? afterPendingLogout(start) : start());
+  async function start(token: string | undefined): Promise<HttpResult> {
+    const wasOnline = navigator.onLine;
+    // The size of a download is unknown, and a local language model may take minutes.
+    const hasLimit = parseAs === "json" && !path.startsWith("/ai/");
+    const signal = hasLimit ? AbortSignal.timeout(getTimeLimit(write)) : null;
+    return request(method, `/api/v1${path}`, {
+      params,
+      parseAs,
+      signal,
+      headers: { ...headers, ...(token && { Authorization: `Bearer ${token}` }) },
+      body: file ? toFormData(file) : body,
+    }).catch(() => {
+      const error = new ApiError(0, signal?.aborted && { code: TIMED_OUT });
+      return wasOnline ? Promise.reject(error) : throwUnsent(error);
+    });
+  }
+  async function sendWithToken(rejectedToken?: string): Promise<HttpResult> {
+    const token = await getAccessToken(rejectedToken).catch(throwUnsent);
+    const result = await (path.endsWith("/login")
+      ? afterPendingLogout(() => start(token))
+      : start(token));
     if (result.response.ok) return result;
     const error = new ApiError(result.response.status, result.error);
     if (token && !rejectedToken && STALE_TOKEN_CODES.includes(error.code))
-      return sendOnce(token);
+      return sendWithToken(token);
     throw error;
-  };
-  return withRetries(sendOnce, isRepeatable(method, path));
+  }
+  return withRetries(sendWithToken, isRepeatable(method, path));
+}
+
+const toWrite = (
+  method: Method,
+  path: string,
+  { file, part, amend, ...input }: AnyInput,
+): Write => ({ method, path, input, file, part, amend });
+
+async function call(write: Write): Promise<unknown> {
+  if (!isStep(write)) return (await send(write, "json")).data;
+  return sendOnce(write, async (attempt, key, isLookup) => {
+    const { data, response } = await send(attempt, "json", key, isLookup);
+    return { data, isReplayed: response.headers.has("Idempotency-Replayed") };
+  });
 }
 
 const STALE_TOKEN_CODES = ["TOKEN_INVALID", "TOKEN_EXPIRED", "SESSION_ENDED"];
@@ -141,7 +181,7 @@ const createMethod =
     path: P,
     input: Input<M, P> = {},
   ): Promise<ResponseBody<M, P>> =>
-    (await send(method, path, input, "json")).data as ResponseBody<M, P>;
+    (await call(toWrite(method, path, input))) as ResponseBody<M, P>;
 
 /**
  * The API client, with one function for each HTTP method. Each function returns the body of the response.
@@ -165,7 +205,7 @@ export async function download<M extends "get" | "post", P extends Path<M>>(
   path: P,
   input: Input<M, P> = {},
 ): Promise<void> {
-  const { data, response } = await send(method, path, input, "blob");
+  const { data, response } = await send(toWrite(method, path, input), "blob");
   saveBlob(name, data as Blob);
   if (response.headers.has("Omitted-Count"))
     throw new ApiError(response.status, { code: "FILE_INCOMPLETE" });

@@ -10,10 +10,20 @@ import {
   useInfiniteQuery,
   useQuery,
 } from "@tanstack/preact-query";
-import { useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { api, type Input, type Path, type ResponseBody } from "./api.ts";
-import { runUserAction } from "./idempotency-keys.ts";
 import { invalidate } from "./invalidate.ts";
+import { SubmissionError } from "./problem.ts";
+import { checkRelease } from "./release.ts";
+import { type RunOptions, runSubmission } from "./send-once.ts";
+import {
+  getState,
+  openSubmission,
+  type Submission,
+  type SubmissionState,
+  setSteps,
+  submissionListeners,
+} from "./submissions.ts";
 
 // TanStack Query assumes that it starts online. If the page is opened offline, it would miss the reconnection, so we
 // set the real state.
@@ -137,35 +147,88 @@ const loadPage = (
     query: { ...(input.query as object), cursor },
   } as never) as Promise<AnyPage>;
 
+interface ActionOptions extends Omit<RunOptions, "isWarned"> {
+  /**
+   * Called if the submission turns out to have arrived before.
+   * @param isStopped true if `work` could not go on, because the server can't repeat its response
+   */
+  onArrivedBefore?: (isStopped: boolean) => void;
+}
+
 export interface Action {
   /**
-   * Runs `work`, and then refetches the displayed data. The call is ignored while an earlier call is still running.
-   * @returns whether `work` has succeeded
+   * Runs `work` as a submission, and then refetches the displayed data. The call is ignored while an earlier call is
+   * still running.
+   * @returns whether the submission has arrived
    */
-  run(work: () => unknown): Promise<boolean>;
+  run(
+    work: (isAfterSuccess: boolean) => unknown,
+    options?: ActionOptions,
+  ): Promise<boolean>;
+  /** Ends the submission, so that the next one has new keys. */
+  discard(): void;
+  submission: Submission;
+  state: SubmissionState;
   isBusy: boolean;
   error: unknown;
 }
 
-/** Runs an operation that the user starts with a click, and tracks whether it is running or has failed. */
-export function useAction(): Action {
-  const [state, setState] = useState({ isBusy: false, error: undefined as unknown });
+let runningCount = 0;
+
+export const isActionRunning = (): boolean => runningCount > 0;
+
+/** Returns the state of a submission, which a form that the user has left may still be sending. */
+function useSubmissionState(submission: Submission): SubmissionState {
+  const [, setState] = useState(getState(submission));
+  useLayoutEffect(() => {
+    const update = (): void => setState(getState(submission));
+    submissionListeners.add(update);
+    return () => void submissionListeners.delete(update);
+  }, [submission]);
+  return getState(submission);
+}
+
+/**
+ * Runs an operation that the user starts with a click, and tracks whether it is running, has failed or may have arrived.
+ * @param draft the name of the draft with which the submission is stored
+ */
+export function useAction(draft?: string): Action {
+  const [progress, setProgress] = useState({
+    isBusy: false,
+    error: undefined as unknown,
+  });
+  const submission = useMemo(() => openSubmission(draft), [draft]);
+  const state = useSubmissionState(submission);
   // A ref, because the state is updated too late to block the second click of a double click.
   const isRunning = useRef(false);
-  async function run(work: () => unknown): Promise<boolean> {
+  const run: Action["run"] = async (work, { onArrivedBefore, ...options } = {}) => {
     if (isRunning.current) return false;
     isRunning.current = true;
-    setState({ isBusy: true, error: undefined });
-    const failure = await runUserAction(async () => work()).then(
-      () => undefined,
-      (error: unknown) => ({ error }),
+    runningCount++;
+    setProgress({ isBusy: true, error: undefined });
+    const isWarned = state === "expired";
+    const failure = await runSubmission(submission, work, { ...options, isWarned }).then(
+      (hadArrived) => void (hadArrived && onArrivedBefore?.(false)),
+      (error: unknown) => {
+        if (!(error instanceof SubmissionError && error.reason === "arrived"))
+          return { error };
+        setSteps(submission, []);
+        return void onArrivedBefore?.(true);
+      },
     );
-    // Refetch after a failure too, because a rejected request often means that the view is out of date.
+    // Refetch after a failure too, because the view is often out of date then, or the change has arrived after all.
     const refetching = refetchAll();
-    if (!failure) await refetching;
+    if (failure) void checkRelease();
+    else await refetching;
     isRunning.current = false;
-    setState({ isBusy: false, error: failure?.error });
+    runningCount--;
+    setProgress({ isBusy: false, error: failure?.error });
     return !failure;
+  };
+  function discard(): void {
+    if (isRunning.current) return;
+    setSteps(submission, []);
+    setProgress({ isBusy: false, error: undefined });
   }
-  return { run, ...state };
+  return { run, discard, submission, state, ...progress };
 }

@@ -7,6 +7,7 @@ import { queryClient } from "./hooks.ts";
 import { invalidate } from "./invalidate.ts";
 import { electLeader } from "./leader.ts";
 import { pause } from "./pause.ts";
+import { checkRelease } from "./release.ts";
 import { getAccessToken } from "./session.ts";
 
 /** Changes that arrive within this time cause only one refetch. */
@@ -35,7 +36,10 @@ export function followChanges(signal: AbortSignal): void {
     }, BATCH_WINDOW_MS);
   };
   const tabChannel = new BroadcastChannel("residents.changes");
-  tabChannel.onmessage = scheduleRefetch;
+  tabChannel.onmessage = ({ data }) => {
+    if (data === "reconnected") void checkRelease();
+    scheduleRefetch();
+  };
   signal.addEventListener("abort", () => tabChannel.close());
   // A tab that was just opened is loading all its data anyway, so it skips the refetch when the stream first connects.
   let isJustOpened = !document.hidden;
@@ -43,9 +47,11 @@ export function followChanges(signal: AbortSignal): void {
     term.addEventListener("abort", () => {
       isJustOpened = false;
     });
-    void readStream(term, () => {
+    void readStream(term, (isReconnected) => {
       if (term.aborted) return;
-      tabChannel.postMessage("changed");
+      // An upgrade restarts the server, and so always breaks the stream.
+      if (isReconnected) void checkRelease();
+      tabChannel.postMessage(isReconnected ? "reconnected" : "changed");
       if (!isJustOpened) scheduleRefetch();
       isJustOpened = false;
     });
@@ -56,15 +62,18 @@ export function followChanges(signal: AbortSignal): void {
  * Reads the stream of changes, and reconnects after a failure, until `signal` is aborted.
  * @param onChange called for each change, and also on connecting, because earlier changes may have been missed
  */
-async function readStream(signal: AbortSignal, onChange: () => void): Promise<void> {
-  while (!signal.aborted) {
+async function readStream(
+  signal: AbortSignal,
+  onChange: (isReconnected?: boolean) => void,
+): Promise<void> {
+  for (let isFirst = true; !signal.aborted; isFirst = false) {
     try {
       const stream = await changes({
         url: location.origin,
         token: getAccessToken,
         signal,
       });
-      onChange();
+      onChange(!isFirst);
       for await (const _ of stream) onChange();
     } catch {
       // Trigger a refetch, which also detects whether the stream failed because the session has ended.

@@ -1,6 +1,6 @@
 /** Repeats a request that has failed for a temporary reason. */
 import { pause } from "./pause.ts";
-import { ApiError, isTransientError } from "./problem.ts";
+import { ApiError, isTransientError, TIMED_OUT } from "./problem.ts";
 
 /** The delays before the first and the second retry of a request. */
 const RETRY_DELAYS_MS = [500, 2_000];
@@ -10,6 +10,12 @@ const RETRY_DELAYS_MS = [500, 2_000];
  */
 const OVERLOAD_DELAY_MS = 2_000;
 
+const isOverload = ({ code }: ApiError): boolean => code === "OVERLOADED";
+
+const canRetry = (error: ApiError, isRepeatable: boolean): boolean =>
+  isOverload(error) ||
+  (isRepeatable && isTransientError(error) && error.code !== TIMED_OUT);
+
 /**
  * @param isRepeatable whether the request may run twice. If not, it is repeated only after a busy server has rejected
  * it, because nothing has happened then
@@ -18,15 +24,17 @@ export async function withRetries<T>(
   send: () => Promise<T>,
   isRepeatable: boolean,
 ): Promise<T> {
-  for (const ms of RETRY_DELAYS_MS) {
+  let mayHaveArrived = false;
+  for (let retries = 0; ; retries++) {
     try {
       return await send();
     } catch (error) {
-      if (error instanceof ApiError && error.code === "OVERLOADED")
-        await pause(OVERLOAD_DELAY_MS * (1 + Math.random()));
-      else if (isRepeatable && isTransientError(error)) await pause(ms);
-      else throw error;
+      if (!(error instanceof ApiError)) throw error;
+      mayHaveArrived ||= error.mayHaveArrived;
+      error.mayHaveArrived = mayHaveArrived;
+      const ms = RETRY_DELAYS_MS[retries];
+      if (!ms || !canRetry(error, isRepeatable)) throw error;
+      await pause(isOverload(error) ? OVERLOAD_DELAY_MS * (1 + Math.random()) : ms);
     }
   }
-  return send();
 }

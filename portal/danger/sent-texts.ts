@@ -1,5 +1,6 @@
 /** Keeps what a user has sent about a danger in a conversation or under a post, until they report or dismiss it. */
 import { useEffect, useReducer } from "preact/hooks";
+import { SubmissionError } from "../api/problem.ts";
 import { dropDraft, loadDraft, saveDraft } from "../ui/drafts.ts";
 import { type Danger, useDangerCheck } from "./hooks.ts";
 
@@ -16,7 +17,8 @@ export interface SentTexts {
   id: string;
   text: string;
   danger: Danger;
-  add(text: string): void;
+  /** Waits for the request that sends a text, and keeps the text if it or an earlier version has arrived. */
+  add(text: string, request: Promise<unknown>): Promise<void>;
   dismiss(): void;
 }
 
@@ -48,7 +50,13 @@ export function useSentTexts(id: string): SentTexts {
     id,
     text,
     danger,
-    add: (sentText) => save({ texts: [...load(id).texts, sentText] }),
+    async add(sentText, request) {
+      const keep = () => sentText && save({ texts: [...load(id).texts, sentText] });
+      await request.then(keep, (error: unknown) => {
+        if (error instanceof SubmissionError) keep();
+        throw error;
+      });
+    },
     dismiss() {
       dropSentTexts(id);
       render();

@@ -156,7 +156,7 @@ async function setStatus(tickets: Ticket[], values: FormValues): Promise<BulkRes
     ...(to === "deferred" && readDeferFields(values)),
   };
   return sendInParts(ids, (ids) =>
-    api.post("/tickets/transitions", { body: { ...step, ids } }),
+    api.post("/tickets/transitions", { body: { ...step, ids }, part: ids.join() }),
   );
 }
 

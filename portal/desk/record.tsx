@@ -10,6 +10,7 @@ import { useAllPages, useApi } from "../api/hooks.ts";
 import { readEmergencyAnswer, readPriority } from "../danger/question.tsx";
 import { dropSentTexts } from "../danger/sent-texts.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
+import { isUrgentEdit } from "../tickets/amend-report.ts";
 import { type Places, usePlaces } from "../tickets/place-field.tsx";
 import { ProblemFields, readProblem } from "../tickets/problem-fields.tsx";
 import { t as ticket } from "../tickets/words.ts";
@@ -63,14 +64,16 @@ function RecordForm({ units, areas }: Places): VNode {
       name || phone
         ? { name: name ?? values.text("phone"), ...(phone && { phone }) }
         : undefined;
+    const body = {
+      ...readProblem(values),
+      priority: readPriority(values),
+      caller,
+      isEmergency: readEmergencyAnswer(values),
+      reporterId: values.optional("reporterId"),
+    };
     const { id } = await api.post("/tickets", {
-      body: {
-        ...readProblem(values),
-        priority: readPriority(values),
-        caller,
-        isEmergency: readEmergencyAnswer(values),
-        reporterId: values.optional("reporterId"),
-      },
+      body,
+      amend: { isUrgent: (arrived) => isUrgentEdit(arrived, body) },
     });
     if (query.fromPost) dropSentTexts(query.fromPost);
     route(`/app/tickets/${id}`, true);

@@ -42,12 +42,12 @@ function DirectMessages({ chat }: { chat: Chat }): VNode {
 
   async function send({ text, optional }: FormValues): Promise<void> {
     if (!text("body") && photos.files.length === 0) throw new InputError(t.needsText);
-    await api.post("/conversations/{id}/messages", {
-      path,
-      body: { body: optional("body"), fileIds: await uploadPhotos(photos) },
-    });
+    const body = { body: optional("body"), fileIds: await uploadPhotos(photos) };
+    await sent.add(
+      text("body"),
+      api.post("/conversations/{id}/messages", { path, body }),
+    );
     photos.remove(photos.files);
-    if (text("body")) sent.add(text("body"));
   }
 
   function toItem(message: Message): TimelineItem {

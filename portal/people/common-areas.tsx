@@ -21,7 +21,11 @@ const defaultAreaNames = texts("people/usualAreas");
 /** Creates common areas. They are created in reverse order, because the API lists the newest first. */
 export async function addAreas(id: string, names: readonly string[]): Promise<void> {
   for (const name of names.toReversed())
-    await api.post("/buildings/{id}/common-areas", { path: { id }, body: { name } });
+    await api.post("/buildings/{id}/common-areas", {
+      path: { id },
+      body: { name },
+      part: name,
+    });
 }
 
 export const DefaultAreasField = (): VNode => (

@@ -2,7 +2,6 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api, type ResponseBody } from "../api/api.ts";
-import { runUserAction } from "../api/idempotency-keys.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { CheckField } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
@@ -31,11 +30,7 @@ export function InviteAll({
     const body = { locale: text("language"), again: toInvite === 0 || has("again") };
     let sentCount = 0;
     for (let isFinished = false; !isFinished;) {
-      // Each batch runs as a separate action, so that it gets a new idempotency key. With the same key, the server
-      // would just repeat its response to the previous batch.
-      const batch = await runUserAction(() =>
-        api.post("/buildings/{id}/invitations", { path: { id }, body }),
-      );
+      const batch = await api.post("/buildings/{id}/invitations", { path: { id }, body });
       sentCount += batch.invited;
       setProgress({ sentCount, total: sentCount + batch.left });
       isFinished = batch.left === 0 || batch.invited === 0;

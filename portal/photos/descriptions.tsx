@@ -1,6 +1,4 @@
 import type { VNode } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
-import { loadDraft } from "../ui/drafts.ts";
 import { Field } from "../ui/fields.tsx";
 import { type PhotoSelection, toKey } from "./picker.tsx";
 import { t } from "./words.ts";
@@ -9,19 +7,12 @@ export const toDescriptionName = (photoKey: string): string => `description ${ph
 
 /** One optional field for each chosen photo, in which the author says what the photo shows. */
 export function PhotoDescriptions({
-  photos: { files, draft },
+  photos: { files },
 }: {
   photos: PhotoSelection;
 }): VNode {
-  const ref = useRef<HTMLDivElement>(null);
-  // A draft's photos are loaded after the form has restored its fields, so these fields are restored here.
-  useLayoutEffect(() => {
-    const edits = loadDraft(draft);
-    for (const input of ref.current?.querySelectorAll("input") ?? [])
-      input.value ||= edits.get(input.name)?.value ?? "";
-  }, [files]);
   return (
-    <div ref={ref}>
+    <div>
       {files.map(toKey).map((key, index) => (
         <Field
           key={key}

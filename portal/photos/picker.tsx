@@ -21,7 +21,7 @@ import { t } from "./words.ts";
 
 const MAX_PHOTOS = 10;
 
-/** Uploads a photo. `key` identifies the photo that the user chose, of which `file` may be a smaller copy. */
+/** Uploads a photo. `key` identifies the chosen photo, of which `file` may be a smaller copy. Pass it as `part`. */
 type Upload<T> = (file: File, photo: { key: string; isLast: boolean }) => Promise<T>;
 
 export interface PhotoSelection {
@@ -33,8 +33,7 @@ export interface PhotoSelection {
   /** The position of the photo that is being uploaded, counted from 1. It is undefined while no upload runs. */
   uploadingNumber: number | undefined;
   /**
-   * Uploads the photos one after the other. If the user retries after a failure, idempotency keys prevent duplicates of
-   * the photos that have already arrived.
+   * Uploads the photos one after the other.
    * @param options.isFinal true if the upload itself sends a photo. After an error, only the rejected files then stay chosen.
    * @throws InputError that names the files that the server has rejected, after it has uploaded all others
    */
@@ -42,6 +41,16 @@ export interface PhotoSelection {
 }
 
 const removersByDraft = new Map<string, PhotoSelection["remove"]>();
+
+/** Removes photos from a draft, and from the form that shows it. */
+export function removePhotos(draft: string, oldFiles: readonly File[]): void {
+  const removeFromForm = removersByDraft.get(draft);
+  if (removeFromForm) removeFromForm(oldFiles);
+  else
+    void loadDraftFiles(draft).then((draftFiles) =>
+      saveDraftFiles(draft, omitFiles(draftFiles, oldFiles)),
+    );
+}
 
 /**
  * Holds the photos that the user has chosen for a form.
@@ -59,41 +68,47 @@ export function usePhotos(draft: string): PhotoSelection {
     setFiles(newFiles);
     void saveDraftFiles(draft, newFiles);
   }
-  function add(newFiles: readonly File[]): void {
-    set([...latestFiles.current, ...omitFiles(newFiles, latestFiles.current)]);
+  async function add(newFiles: readonly File[]): Promise<void> {
+    for (const file of newFiles) {
+      if (await includesCopy(latestFiles.current, file)) continue;
+      set([...latestFiles.current, withUniqueKey(file, latestFiles.current)]);
+    }
   }
   useOpenDraft(removersByDraft, draft, (oldFiles) =>
     set(omitFiles(latestFiles.current, oldFiles)),
   );
-  function remove(oldFiles: readonly File[]): void {
-    const removeFromForm = removersByDraft.get(draft);
-    if (removeFromForm) removeFromForm(oldFiles);
-    else
-      void loadDraftFiles(draft).then((draftFiles) =>
-        saveDraftFiles(draft, omitFiles(draftFiles, oldFiles)),
-      );
-  }
+  const remove = (oldFiles: readonly File[]): void => removePhotos(draft, oldFiles);
   async function uploadAll<T>(upload: Upload<T>, { isFinal = false } = {}): Promise<T[]> {
     if (files.length > MAX_PHOTOS) throw new InputError(t.tooMany({ most: MAX_PHOTOS }));
     const isChosen = (file: File): boolean => latestFiles.current.includes(file);
     const results = new Map<File, T>();
-    const rejections: string[] = [];
+    const rejections = new Map<File, string>();
     try {
       for (const file of files) {
         if (!isChosen(file)) continue;
-        setUploadingNumber(results.size + rejections.length + 1);
+        setUploadingNumber(results.size + rejections.size + 1);
         const photo = { key: toKey(file), isLast: file === files.findLast(isChosen) };
         await upload(await shrinkPhoto(file), photo).then(
           (result) => results.set(file, result),
-          (error) => rejections.push(describeRejection(file, error)),
+          (error) => rejections.set(file, describeRejection(file, error)),
         );
       }
     } finally {
       setUploadingNumber(undefined);
     }
-    if (rejections.length === 0) return [...results.values()];
+    if (rejections.size === 0) return [...results.values()];
     if (isFinal) remove([...results.keys()]);
-    throw new InputError(rejections.join(" "));
+    const count = isFinal ? results.size : 0;
+    // The message is computed for each render, so that it names only the files that the user has not removed yet.
+    throw Object.defineProperty(new InputError(), "message", {
+      get() {
+        const texts = [...rejections].flatMap(([file, text]) =>
+          isChosen(file) ? text : [],
+        );
+        if (texts.length > 0 && count > 0) texts.push(t.othersArrived({ count }));
+        return texts.join(" ");
+      },
+    });
   }
   return { draft, files, add, remove, uploadingNumber, uploadAll };
 }
@@ -104,8 +119,26 @@ function describeRejection({ name }: File, error: unknown): string {
   return error.status === 413 ? t.tooLarge({ name }) : t.unreadable({ name });
 }
 
-/** Files are compared by name and size, because a draft returns copies of them. */
-export const toKey = ({ name, size }: File): string => `${name} ${size}`;
+/** Identifies a chosen file, also in the copies that a draft returns. */
+export const toKey = ({ name, size, lastModified }: File): string =>
+  `${name} ${size} ${lastModified}`;
+
+/** Compares the contents too, because a phone may give all its photos the same name. */
+async function includesCopy(files: readonly File[], file: File): Promise<boolean> {
+  const read = async (blob: Blob) => new Uint8Array(await blob.arrayBuffer());
+  for (const other of files) {
+    if (other.name !== file.name || other.size !== file.size) continue;
+    const [bytes, otherBytes] = [await read(file), await read(other)];
+    if (bytes.every((byte, index) => byte === otherBytes[index])) return true;
+  }
+  return false;
+}
+
+function withUniqueKey(file: File, others: readonly File[]): File {
+  if (!others.map(toKey).includes(toKey(file))) return file;
+  const lastModified = Math.max(...others.map((other) => other.lastModified)) + 1;
+  return new File([file], file.name, { type: file.type, lastModified });
+}
 
 const omitFiles = (files: readonly File[], omitted: readonly File[]): File[] =>
   files.filter((file) => !omitted.map(toKey).includes(toKey(file)));
@@ -138,7 +171,11 @@ export function ChosenPhotos({
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const form = ref.current?.closest("form");
-    const discard = (): void => remove(files);
+    // The event names the keys of the photos to remove, unless it is about all of them.
+    const discard = (event: Event): void => {
+      const keys = (event as CustomEvent<string[] | undefined>).detail;
+      remove(files.filter((file) => !keys || keys.includes(toKey(file))));
+    };
     form?.addEventListener("discard", discard);
     return () => form?.removeEventListener("discard", discard);
   }, [remove]);

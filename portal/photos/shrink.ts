@@ -1,3 +1,5 @@
+import { waitInRun } from "../api/send-once.ts";
+
 /**
  * Larger photos are scaled down before the upload. A camera's original is often too big for a weak mobile connection
  * and for the API's size limit.
@@ -9,7 +11,9 @@ const MAX_SIDE_PIXELS = 2_400;
  * Scales a photo down and converts it to JPEG. Returns the original file if it is already small, if the browser can't
  * convert it, or if the JPEG would be larger.
  */
-export async function shrinkPhoto(file: File): Promise<File> {
+export const shrinkPhoto = (file: File): Promise<File> => waitInRun(shrink(file));
+
+async function shrink(file: File): Promise<File> {
   // HEIC files are converted even if they are small, because most browsers can't display them.
   const isHeic = ["image/heic", "image/heif"].includes(file.type);
   if (file.size <= MAX_UNSHRUNK_BYTES && !isHeic) return file;
@@ -33,7 +37,5 @@ export async function shrinkPhoto(file: File): Promise<File> {
   const dot = file.name.lastIndexOf(".");
   return new File([blob], `${dot > 0 ? file.name.slice(0, dot) : file.name}.jpg`, {
     type: blob.type,
-    // The upload's idempotency key depends on this time, so a retry must find the same one.
-    lastModified: file.lastModified,
   });
 }

@@ -54,13 +54,12 @@ export function Comments({ post: { id, buildingId, expired } }: { post: Post }):
           explain={explain}
           resetsOnSuccess
           onDone={() => announce(common.sent)}
-          onSubmit={async ({ text }) => {
-            await api.post("/posts/{id}/comments", {
-              path,
-              body: { body: text("body") },
-            });
-            sent.add(text("body"));
-          }}
+          onSubmit={({ text }) =>
+            sent.add(
+              text("body"),
+              api.post("/posts/{id}/comments", { path, body: { body: text("body") } }),
+            )
+          }
         >
           <ReportOffer buildingId={buildingId} sent={sent}>
             <TextArea

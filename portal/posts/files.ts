@@ -21,7 +21,10 @@ export async function uploadPhotos(
 ): Promise<string[] | undefined> {
   const files = await photos.uploadAll((file, { key }) => {
     const description = values?.optional(toDescriptionName(key));
-    return api.post("/files", { query: description ? { description } : {}, file });
+    // A description can't be changed later, so the photo with another description is another part.
+    return description
+      ? api.post("/files", { query: { description }, file, part: key + description })
+      : api.post("/files", { file, part: key });
   });
   return files.length > 0 ? files.map(({ id }) => id) : undefined;
 }

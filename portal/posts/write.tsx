@@ -7,6 +7,7 @@ import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { useBuilding } from "../shell/person.ts";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { Card, Page } from "../ui/page.tsx";
+import { editing } from "../ui/words.ts";
 import { PostBody, PostTitle, readPostText } from "./fields.tsx";
 import { uploadPhotos } from "./files.ts";
 import { explain, t } from "./words.ts";
@@ -17,11 +18,18 @@ export default function NewPost(): VNode {
   const draft = `post/${buildingId}`;
   const photos = usePhotos(draft);
   async function publish(values: FormValues): Promise<void> {
+    const content = {
+      ...readPostText(values),
+      fileIds: await uploadPhotos(photos, values),
+    };
     const { id } = await api.post("/posts", {
-      body: {
-        buildingId,
-        ...readPostText(values),
-        fileIds: await uploadPhotos(photos, values),
+      body: { buildingId, ...content },
+      amend: {
+        send: ({ id }) =>
+          api.patch("/posts/{id}", {
+            path: { id },
+            body: { ...content, fileIds: content.fileIds ?? [] },
+          }),
       },
     });
     route(`/app/posts/${id}`, true);
@@ -29,7 +37,13 @@ export default function NewPost(): VNode {
   return (
     <Page title={t.write} back="/app/posts">
       <Card>
-        <Form draft={draft} submit={t.publish} onSubmit={publish} explain={explain}>
+        <Form
+          draft={draft}
+          submit={t.publish}
+          addLabel={editing.saveEdit}
+          onSubmit={publish}
+          explain={explain}
+        >
           <ReportOffer buildingId={buildingId} title={<PostTitle />}>
             <PostBody help={t.readers({ building: name })} />
           </ReportOffer>

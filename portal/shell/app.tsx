@@ -2,8 +2,10 @@ import { QueryClientProvider } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { queryClient } from "../api/hooks.ts";
+import { isActionRunning, queryClient } from "../api/hooks.ts";
+import { hasNewRelease } from "../api/release.ts";
 import { isLoggedIn } from "../api/session.ts";
+import { noteView } from "../api/submissions.ts";
 import { entrance, LOGIN } from "../entrance/index.ts";
 import { language } from "../language/language.ts";
 import { FirmFooter, Logo, SITE_NAME } from "../ui/firm.tsx";
@@ -46,6 +48,11 @@ function CurrentScreen(): VNode {
   document.documentElement.lang = language();
   useEffect(() => scrollTo({ top: 0, behavior: "instant" }), [path]);
   useEffect(restoreScroll, [url]);
+  useLayoutEffect(() => {
+    noteView(path);
+    // Drafts survive the reload, but a running upload would not.
+    if (hasNewRelease() && !isActionRunning()) location.reload();
+  }, [path]);
   const publicMatch = matchView(entrance.views, path);
   if (!publicMatch && isLoggedIn())
     return <LoggedInApp key={`${sessionChanges} ${language()}`} />;

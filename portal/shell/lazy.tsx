@@ -1,6 +1,7 @@
 import type { ComponentType, VNode } from "preact";
 import { useEffect, useErrorBoundary, useState } from "preact/hooks";
 import { reloadWhenReachable } from "../api/reconnect.ts";
+import { checkRelease } from "../api/release.ts";
 import { withTexts } from "../language/texts.ts";
 import { Loading } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
@@ -12,7 +13,7 @@ const loadedComponents = new Map<View, ComponentType<object>>();
 
 /**
  * Loads a view's code on demand, and renders the view. Loading fails without a connection or after a server upgrade. A
- * reload fixes both, so the error page offers one.
+ * reload fixes both.
  */
 export function LazyView({ view, params }: { view: View; params: object }): VNode {
   const [renderError] = useErrorBoundary((error) => console.error(error));
@@ -28,9 +29,10 @@ export function LazyView({ view, params }: { view: View; params: object }): VNod
           loadedComponents.set(view, module.default as ComponentType<object>);
           setState("loaded");
         },
-        () => {
+        async () => {
+          if (await checkRelease()) return location.reload();
           setState("failed");
-          void reloadWhenReachable(mounted.signal);
+          await reloadWhenReachable(mounted.signal);
         },
       );
     return () => mounted.abort();

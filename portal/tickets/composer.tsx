@@ -1,7 +1,7 @@
 /** The reply form below a ticket's timeline, which both the residents and the staff use. */
 import { TriangleAlert } from "lucide-preact";
 import type { VNode } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import type { Ticket } from "../api/api.ts";
 import { ReplyForm } from "../conversation/reply-form.tsx";
 import { SafetyAdvice } from "../danger/advice.tsx";
@@ -32,8 +32,6 @@ export function Composer({
   const isReporter = usePerson().me.id === ticket.reporterId && !isStaff;
   const asksOutcome = isReporter && ticket.status === "resolved";
   const sendReply = useSendReply(ticket, photos, { asksOutcome, isStaff });
-  // After a failure, "Send and resolve" stays for the retry, even if the lost request has resolved the ticket.
-  const [isResolving, setResolving] = useState(false);
 
   // If the sent comment reports a danger, scroll up to its advice. In a very low window, the whole page scrolls.
   const hasSent = useRef(false);
@@ -43,15 +41,13 @@ export function Composer({
 
   async function send(values: FormValues): Promise<void> {
     hasSent.current = !isStaff;
-    setResolving(values.has("resolves"));
     await sendReply(values);
-    setResolving(false);
   }
 
   const reachesAll =
     (Boolean(ticket.duplicates?.length) || (!isStaff && !isReporter)) &&
     ![ticket, ...(ticket.duplicates ?? [])].some(({ reporterLeft }) => reporterLeft);
-  const canResolve = ticket.status !== "resolved" || isResolving;
+  const canResolve = ticket.status !== "resolved";
   return (
     <ReplyForm
       photos={photos}

@@ -3,10 +3,12 @@ import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
 import { useAllPages, useApi } from "../api/hooks.ts";
+import { waitInRun } from "../api/send-once.ts";
+import { moveSubmission, openSubmission, setSteps } from "../api/submissions.ts";
 import { SafetyAdvice } from "../danger/advice.tsx";
 import { readEmergencyAnswer, readPriority } from "../danger/question.tsx";
 import { dropSentTexts } from "../danger/sent-texts.ts";
-import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
+import { PhotoPicker, removePhotos, usePhotos } from "../photos/picker.tsx";
 import { withoutBuilding } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
 import { dropDraftFiles, saveDraftFiles } from "../ui/draft-files.ts";
@@ -16,6 +18,7 @@ import { Form, type FormValues } from "../ui/form.tsx";
 import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { showToast } from "../ui/toast.tsx";
+import { amendByComment } from "./amend-report.ts";
 import { ProblemFields, readProblem } from "./problem-fields.tsx";
 import { terms } from "./terms.tsx";
 import { explain, t } from "./words.ts";
@@ -75,25 +78,38 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
   const photos = usePhotos(draft);
   const [createdTicket, setCreatedTicket] = useState<Ticket>();
 
-  async function send(values: FormValues): Promise<void> {
+  async function create(values: FormValues): Promise<Ticket> {
     const body = {
       ...readProblem(values),
       priority: readPriority(values),
       isEmergency: readEmergencyAnswer(values),
     };
-    const ticket = createdTicket ?? (await api.post("/tickets", { body }));
+    const place = places.find(([id]) => id === body.unitId)?.[1] ?? "";
+    const ticket = await api.post("/tickets", {
+      body,
+      amend: amendByComment(body, place),
+    });
+    // The ticket's reply form gets the photos and their keys, so that the user can send them from there if a reload
+    // interrupts the upload.
+    moveSubmission(draft, toReplyDraft(ticket));
     setCreatedTicket(ticket);
     dropDraft(draft);
     if (query.fromPost) dropSentTexts(query.fromPost);
-    // Save the photos in the draft of the ticket's reply form, so that the user finds them there if a reload interrupts
-    // the upload.
-    await saveDraftFiles(toReplyDraft(ticket), photos.files);
+    return ticket;
+  }
+
+  async function send(values: FormValues): Promise<void> {
+    const ticket = createdTicket ?? (await create(values));
+    await waitInRun(saveDraftFiles(toReplyDraft(ticket), photos.files));
     scrollTo(0, 0);
     await photos.uploadAll(
-      (file) => api.post("/tickets/{id}/attachments", { path: { id: ticket.id }, file }),
+      (file, { key: part }) =>
+        api.post("/tickets/{id}/attachments", { path: { id: ticket.id }, file, part }),
       { isFinal: true },
     );
     dropDraftFiles(toReplyDraft(ticket));
+    // The user may have opened the ticket during the upload.
+    removePhotos(toReplyDraft(ticket), photos.files);
     showToast(t.arrived({ number: ticket.number }));
     // Open the ticket only if the user hasn't left this view during the upload.
     if (withoutBuilding(location.pathname) === path)
@@ -103,7 +119,8 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
   return (
     <Card>
       <Form
-        draft={draft}
+        draft={createdTicket ? toReplyDraft(createdTicket) : draft}
+        addLabel={t.addAsComment}
         submit={createdTicket ? t.sendPhotos : t.send}
         onSubmit={send}
         explain={explain}
@@ -116,6 +133,7 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
               onClick={() => {
                 photos.remove(photos.files);
                 dropDraftFiles(toReplyDraft(createdTicket));
+                setSteps(openSubmission(toReplyDraft(createdTicket)), []);
               }}
             >
               {t.withoutPhotos}

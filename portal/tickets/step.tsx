@@ -38,6 +38,7 @@ export function useWorkActions(ticket: Ticket) {
       await api.post("/tickets/{id}/assign", {
         path: { id },
         body: { assigneeId: me.id },
+        part: "assignment",
       });
   }
   async function assignAndTransition(transition: Transition): Promise<void> {
@@ -81,12 +82,7 @@ export function TransitionButton(props: {
 }): VNode {
   const { ticket, to } = props;
   async function send(values: FormValues): Promise<void> {
-    const transition = {
-      to,
-      reason: values.text("reason"),
-      // Without this flag, a node of 1.9.0 lets a reporter cancel a danger.
-      ...(to === "cancelled" && ticket.danger && { keepDangerOpen: true }),
-    };
+    const transition = { to, reason: values.text("reason") };
     if ((await transitionTicket(ticket, transition)).status !== to)
       showRequest(danger.staysOpen);
   }

@@ -1,6 +1,12 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useAction } from "../api/hooks.ts";
-import { ErrorAlert, type Explanations } from "./problem.tsx";
+import type { Explanations } from "./problem.tsx";
+import {
+  type Choice,
+  needsNotice,
+  SubmissionNotice,
+  showArrived,
+} from "./submission-notice.tsx";
 
 export type ButtonKind = "primary" | "secondary" | "danger";
 
@@ -30,7 +36,10 @@ const scrollIntoView = (element: HTMLElement | null): void =>
  * the button.
  */
 export function ActionButton(props: Props): VNode {
-  const { run, isBusy, error } = useAction();
+  const action = useAction();
+  const { isBusy, error } = action;
+  const send = (choice?: Choice): Promise<boolean> =>
+    action.run(() => props.onClick(), { choice, onArrivedBefore: showArrived });
   return (
     <>
       <button
@@ -38,14 +47,14 @@ export function ActionButton(props: Props): VNode {
         class={`btn btn-${props.kind ?? "secondary"} ${props.class ?? ""}`}
         aria-label={props.label}
         aria-disabled={isBusy}
-        onClick={() => run(props.onClick)}
+        onClick={() => send()}
       >
         {isBusy && <Spinner />}
         {props.children}
       </button>
-      {error ? (
+      {error || (needsNotice(action) && !isBusy) ? (
         <div class="w-100 mt-2" ref={scrollIntoView}>
-          <ErrorAlert error={error} explain={props.explain} />
+          <SubmissionNotice action={action} explain={props.explain} onChoose={send} />
         </div>
       ) : null}
     </>

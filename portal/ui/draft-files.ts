@@ -35,6 +35,9 @@ export async function loadDraftFiles(draft: string): Promise<File[]> {
   return (key && (await ignoreErrors(() => get<File[]>(key)))) || [];
 }
 
+export const hasDraftFiles = (draft: string): boolean =>
+  sessionStorage.getItem(PREFIX + draft) !== null;
+
 export function dropDraftFiles(draft: string): void {
   const key = sessionStorage.getItem(PREFIX + draft);
   sessionStorage.removeItem(PREFIX + draft);

@@ -2,6 +2,7 @@
  * Stores drafts: what the user has typed into a form but not sent. A draft stays in its tab through a reload, a lost
  * connection and a new login.
  */
+import { dropAllSubmissions } from "../api/submissions.ts";
 import { dropAllFiles, dropDraftFiles } from "./draft-files.ts";
 import type { Edits } from "./edits.ts";
 
@@ -39,6 +40,7 @@ export function dropDraft(name: string): void {
 }
 
 export function dropAllDrafts(): void {
+  dropAllSubmissions();
   sessionStorage.clear();
   dropAllFiles();
 }

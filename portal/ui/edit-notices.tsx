@@ -4,13 +4,16 @@ import { editing as t } from "./words.ts";
 
 const BUTTON_CLASS = "btn btn-secondary btn-sm";
 
-export const RestoredNotice = ({ edits }: { edits: FormEdits }): VNode => (
+export const RestoredNotice = (props: {
+  isPartlySent: boolean;
+  onDiscard: () => void;
+}): VNode => (
   <div
     class="alert alert-info d-flex flex-wrap align-items-center justify-content-between gap-2 py-2"
     role="status"
   >
-    {t.restored}
-    <button type="button" class={BUTTON_CLASS} onClick={edits.discard}>
+    {props.isPartlySent ? t.restoredPart : t.restored}
+    <button type="button" class={BUTTON_CLASS} onClick={props.onDiscard}>
       {t.discard}
     </button>
   </div>

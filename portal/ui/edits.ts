@@ -43,6 +43,12 @@ function listControls(form: HTMLFormElement): [string, Control][] {
   return [...byKey];
 }
 
+/** Returns those edits for which the form has no field. */
+export function filterWithoutField(form: HTMLFormElement, edits: Edits): Edits {
+  const controls = new Map(listControls(form));
+  return new Map([...edits].filter(([key]) => !controls.has(key)));
+}
+
 const findDefaultOption = ({
   options,
 }: HTMLSelectElement): HTMLOptionElement | undefined =>
@@ -124,6 +130,30 @@ export function subtractEdits(edits: Edits, sentEdits: Edits): Edits {
     if (rest) remaining.set(key, { value: rest, base });
   }
   return hasTypedOn ? remaining : new Map();
+}
+
+/** Returns whether `text` is the earlier text, or the earlier text followed by further words. */
+const continuesText = (text: string, earlierText: string): boolean =>
+  text.startsWith(earlierText) && /^(\s|$)/.test(text.slice(earlierText.length));
+
+/** Returns the words that follow the earlier text, or the whole text if it has been changed in another way. */
+export const findAddedText = (text: string, earlierText: string): string =>
+  continuesText(text, earlierText) ? text.slice(earlierText.length).trim() : text;
+
+/** Returns whether the user has changed nothing since the earlier edits, except by typing further words. */
+export const continuesEdits = (edits: Edits, earlierEdits: Edits): boolean =>
+  edits.size === earlierEdits.size &&
+  [...earlierEdits].every(([key, { value }]) =>
+    continuesText(edits.get(key)?.value ?? "", value),
+  );
+
+/** Returns whether the form's record has the values of these edits. */
+export function areStored(form: HTMLFormElement, edits: Edits): boolean {
+  const controls = new Map(listControls(form));
+  return [...edits].every(([key, { value }]) => {
+    const control = controls.get(key);
+    return control !== undefined && readDefault(control).trim() === value.trim();
+  });
 }
 
 export const findConflicts = (form: HTMLFormElement, edits: Edits): Conflict[] =>

@@ -1,16 +1,33 @@
 import type { ComponentChildren, VNode } from "preact";
-import { useRef } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { refetchAll, useAction } from "../api/hooks.ts";
 import { pause } from "../api/pause.ts";
+import { SubmissionError } from "../api/problem.ts";
 import { type ButtonKind, Spinner } from "./button.tsx";
+import { hasDraftFiles } from "./draft-files.ts";
 import { dropDraft } from "./drafts.ts";
 import { ConflictNotice, RestoredNotice } from "./edit-notices.tsx";
 import { type Edits, findConflicts } from "./edits.ts";
 import { clearBlankFields, markRejectedFields } from "./field-error.tsx";
 import { readFormData } from "./number-field.tsx";
-import { sendInTurn } from "./open-drafts.ts";
-import { ErrorAlert, type Explanations } from "./problem.tsx";
+import type { Explanations } from "./problem.tsx";
+import {
+  findArrived,
+  hadEdits,
+  isChangeStored,
+  removeArrived,
+  type Snapshot,
+  takeSnapshot,
+} from "./snapshot.ts";
+import {
+  type Choice,
+  needsNotice,
+  SubmissionNotice,
+  showArrived,
+} from "./submission-notice.tsx";
+import { showToast } from "./toast.tsx";
 import { useEdits } from "./use-edits.ts";
+import { common } from "./words.ts";
 
 /** Reads the values of a submitted form by field name. */
 export interface FormValues {
@@ -59,6 +76,8 @@ export interface FormProps {
   /** Whether a successful submit empties the form. What the user has typed during the submit stays. */
   resetsOnSuccess?: boolean;
   explain?: Explanations | undefined;
+  /** The text of the button that adds an edit to what has already arrived. Set it if the request has `amend.send`. */
+  addLabel?: string;
   /** Buttons to show next to the submit button. */
   extraButtons?: ComponentChildren;
   class?: string;
@@ -67,11 +86,18 @@ export interface FormProps {
 
 export function Form(props: FormProps): VNode {
   const { draft } = props;
-  const { run, isBusy, error } = useAction();
+  const action = useAction(draft);
+  const { isBusy } = action;
+  const nextChoice = useRef<Choice>(undefined);
   const ref = useRef<HTMLFormElement>(null);
   const edits = useEdits(ref, props);
   const latestProps = useRef(props);
   latestProps.current = props;
+  useEffect(() => {
+    if (isBusy || !ref.current || !isChangeStored(ref.current, action.submission)) return;
+    action.discard();
+    showToast(common.saved);
+  });
 
   /** Refetches the edited record, and returns whether the form is still valid and free of conflicts. */
   async function refreshAndValidate(form: HTMLFormElement): Promise<boolean> {
@@ -88,12 +114,19 @@ export function Form(props: FormProps): VNode {
     return form.isConnected && edits.record().size > 0;
   }
 
-  async function sendValues(form: HTMLFormElement, values: FormValues): Promise<void> {
+  async function sendValues(
+    form: HTMLFormElement,
+    values: FormValues,
+    snapshot: Snapshot,
+  ): Promise<void> {
     try {
       await latestProps.current.onSubmit(values);
     } catch (error) {
       markRejectedFields(form, error);
-      throw error;
+      const isEdited = error instanceof SubmissionError && error.reason === "edited";
+      if (!isEdited || !props.resetsOnSuccess) throw error;
+      removeArrived(form, edits, action.submission, snapshot);
+      throw isEmpty() ? new SubmissionError("arrived") : error;
     }
   }
 
@@ -102,30 +135,84 @@ export function Form(props: FormProps): VNode {
     // A dialog's form can be nested in another form, which must not be submitted too.
     event.stopPropagation();
     const form = event.currentTarget as HTMLFormElement;
+    const choice = nextChoice.current;
     if (clearBlankFields(form) && !form.reportValidity()) return;
     let submittedEdits: Edits | undefined;
-    async function send(isAfterSuccess = false): Promise<void> {
+    let snapshot: Snapshot | undefined;
+    function finish(sentEdits: Edits): void {
+      // If the user has left the form, another one may show its draft by now.
+      if (props.resetsOnSuccess || (!form.isConnected && !props.isEditing))
+        edits.removeSent(sentEdits);
+      if (!props.resetsOnSuccess && draft) dropDraft(draft);
+    }
+    async function send(isAfterSuccess: boolean): Promise<void> {
       if (isAfterSuccess && !(await hasUnsentEdits(form))) return;
       if (props.isEditing && !(await refreshAndValidate(form))) return;
-      submittedEdits = edits.record();
-      await sendValues(form, toFormValues(readFormData(form, event.submitter)));
-      if (props.resetsOnSuccess) edits.removeSent(submittedEdits);
-      else if (draft) dropDraft(draft);
+      submittedEdits = edits.recordShown();
+      snapshot = takeSnapshot(form, submittedEdits, event.submitter);
+      await sendValues(form, toFormValues(readFormData(form, event.submitter)), snapshot);
+      finish(submittedEdits);
     }
-    const hasSucceeded = await run(() =>
-      draft && props.resetsOnSuccess ? sendInTurn(draft, send) : send(),
-    );
-    if (!hasSucceeded || !submittedEdits) return;
+    const hasArrived = await action.run(send, {
+      choice,
+      getSnapshot: () => snapshot,
+      onArrivedBefore(isStopped) {
+        showArrived();
+        if (isStopped) edits.discard();
+      },
+    });
+    if (!hasArrived || !submittedEdits) return;
     edits.markSaved(submittedEdits);
     props.onDone?.();
   }
 
+  const isEmpty = (): boolean =>
+    edits.record().size === 0 && !(draft && hasDraftFiles(draft));
+
+  function discard(): void {
+    action.discard();
+    edits.discard();
+  }
+
+  function choose(choice: Choice): void {
+    if (choice === "keep" && !ref.current?.checkValidity()) return discard();
+    nextChoice.current = choice;
+    ref.current?.requestSubmit();
+    nextChoice.current = undefined;
+  }
+
+  // A draft that the user has emptied has ended, so what she types next is a new submission. A reply ends at once,
+  // because she sees what has arrived above it. In other forms she may be retyping, so they end when they are opened anew.
+  function onInput(): void {
+    if (isEmpty() && props.resetsOnSuccess) action.discard();
+  }
+  useEffect(() => {
+    if (draft && !props.isEditing && hadEdits(action.submission) && isEmpty())
+      action.discard();
+  }, []);
+
+  const notice = (
+    <SubmissionNotice
+      action={action}
+      explain={props.explain}
+      arrivedText={findArrived(action.submission)?.snapshot?.text}
+      addLabel={props.addLabel}
+      onChoose={choose}
+      onDiscard={discard}
+    />
+  );
+  // The result of a click is shown at the button, and the state of a restored form at its top.
   return (
-    <form ref={ref} class={props.class} onSubmit={submit} onInput={edits.record}>
-      {edits.isRestored && <RestoredNotice edits={edits} />}
+    <form ref={ref} class={props.class} onSubmit={submit} onInput={onInput}>
+      {!action.error && notice}
+      {edits.isRestored &&
+        !needsNotice(action) &&
+        !(action.error instanceof SubmissionError) && (
+          <RestoredNotice isPartlySent={action.state === "partial"} onDiscard={discard} />
+        )}
       {props.children}
       {edits.conflicts.length > 0 && !isBusy && <ConflictNotice edits={edits} />}
-      <ErrorAlert error={error} explain={props.explain} />
+      {action.error ? notice : null}
       <div class="form-buttons">
         <button
           type="submit"

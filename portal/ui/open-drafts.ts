@@ -18,24 +18,3 @@ export function useOpenDraft<T>(
     };
   });
 }
-
-const sendsByDraft = new Map<string, Promise<boolean>>();
-
-/**
- * Runs the sends of a draft one after the other, also if they come from different forms.
- * @param send is told whether it has waited for a send that succeeded, and so has removed its part from the draft
- */
-export async function sendInTurn(
-  draft: string,
-  send: (isAfterSuccess: boolean) => Promise<void>,
-): Promise<void> {
-  const sending = sendsByDraft.get(draft)?.then(send) ?? send(false);
-  const outcome = sending.then(
-    () => true,
-    () => false,
-  );
-  sendsByDraft.set(draft, outcome);
-  await outcome;
-  if (sendsByDraft.get(draft) === outcome) sendsByDraft.delete(draft);
-  return sending;
-}

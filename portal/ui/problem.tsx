@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
-import { ApiError } from "../api/problem.ts";
-import { errorMessages } from "./words.ts";
+import { ApiError, SubmissionError } from "../api/problem.ts";
+import { editing, errorMessages } from "./words.ts";
 
 /**
  * Translated messages for the API errors that a view expects, by error code. Placeholders are filled from the fields of
@@ -18,10 +18,11 @@ export function ErrorAlert({
   error: unknown;
   explain?: Explanations | undefined;
 }): VNode | null {
-  if (!error) return null;
+  const message = error ? describeError(error, explain) : undefined;
+  if (!message) return null;
   return (
     <div class="alert alert-danger" role="alert">
-      {describeError(error, explain)}
+      {message}
     </div>
   );
 }
@@ -32,6 +33,7 @@ export function ErrorAlert({
  */
 function describeError(error: unknown, explain?: Explanations): string | undefined {
   if (error instanceof InputError) return error.message;
+  if (error instanceof SubmissionError) return editing[error.reason];
   if (!(error instanceof ApiError)) {
     console.warn(error);
     return errorMessages[500];

@@ -8,6 +8,7 @@ import { loadDraft, saveDraft } from "./drafts.ts";
 import {
   type Conflict,
   type Edits,
+  filterWithoutField,
   findConflicts,
   readEdits,
   showEdits,
@@ -20,6 +21,8 @@ export interface FormEdits {
   conflicts: Conflict[];
   /** Reads the current edits from the form's fields, saves them as the draft, and returns them. */
   record(): Edits;
+  /** Like `record`, but gives up the draft's values for fields that the form doesn't show. Call it to submit the form. */
+  recordShown(): Edits;
   discard(): void;
   /** Removes what has been sent from the form and from its draft. */
   removeSent(sentEdits: Edits): void;
@@ -38,13 +41,15 @@ export function useEdits(
   { draft, isEditing }: { draft?: string; isEditing?: boolean },
 ): FormEdits {
   const edits = useRef<Edits>(new Map());
+  /** The values of a restored draft whose fields have not appeared yet, such as those of a list that is loading. */
+  const waitingEdits = useRef<Edits>(new Map());
   const [isRestored, setRestored] = useState(false);
   const [conflicts, setConflicts] = useState<Conflict[]>([]);
 
   function record(): Edits {
     if (!ref.current) return edits.current;
     edits.current = readEdits(ref.current, edits.current);
-    if (draft) saveDraft(draft, edits.current);
+    if (draft) saveDraft(draft, new Map([...waitingEdits.current, ...edits.current]));
     if (conflicts.length > 0) checkConflicts(ref.current);
     return edits.current;
   }
@@ -77,9 +82,22 @@ export function useEdits(
 
   useOpenDraft(removersByDraft, draft, removeFromForm);
   useLayoutEffect(() => {
-    if (!draft) return;
-    show(loadDraft(draft));
-    setRestored(edits.current.size > 0);
+    const form = ref.current;
+    if (!draft || !form) return;
+    function restore(form: HTMLFormElement, newEdits: Edits): void {
+      waitingEdits.current = filterWithoutField(form, newEdits);
+      show(newEdits);
+      setRestored(edits.current.size > 0);
+    }
+    restore(form, loadDraft(draft));
+    if (waitingEdits.current.size === 0) return;
+    const observer = new MutationObserver(() => {
+      const waiting = waitingEdits.current;
+      if (filterWithoutField(form, waiting).size < waiting.size)
+        restore(form, new Map([...readEdits(form, edits.current), ...waiting]));
+    });
+    observer.observe(form, { childList: true, subtree: true });
+    return () => observer.disconnect();
   }, [draft]);
   useLayoutEffect(() => {
     if (isEditing) show(edits.current);
@@ -89,7 +107,12 @@ export function useEdits(
     isRestored,
     conflicts,
     record,
+    recordShown() {
+      waitingEdits.current = new Map();
+      return record();
+    },
     discard() {
+      waitingEdits.current = new Map();
       keepOnly(() => false);
       // Notify components that keep their own part of the draft, such as attached photos.
       ref.current?.dispatchEvent(new Event("discard"));

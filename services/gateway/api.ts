@@ -160,7 +160,7 @@ function callAction(
   if (!overload.mustReject(route, params)) return overload.track(route, call(meta));
   // Only the service knows whether a request with a key repeats one that has taken effect.
   if (meta.idempotency || meta.idempotencyOfSecret)
-    return call({ ...meta, isReplayOnly: true });
+    return call({ isReplayOnly: true, ...meta });
   throw new OverloadedError();
 }
 
@@ -216,6 +216,7 @@ function buildCallMeta(
     ...(ifMatch !== undefined && { ifMatch }),
     ...(route.download && getRange(req)),
     ...(key !== undefined && { [keyName]: { action: route.action, key } }),
+    ...(req.headers["idempotency-replay"] === "only" && { isReplayOnly: "asked" }),
   };
 }
 

@@ -7,6 +7,7 @@ export { checkVersion } from "../../base/util/errors/check-version.ts";
 export {
   AppError,
   at,
+  ConflictError,
   conflict,
   type ErrorData,
   errorsOf,

@@ -182,10 +182,12 @@ function RequestForm({
               listingId: id,
               forBuilding: has("forBuilding"),
             },
+            part: id,
           })
         : await api.post("/buildings/{id}/quotes", {
             path: { id: buildingId },
             body: { ...commonFields, title, userId: id },
+            part: id,
           });
       firstQuote ??= quote;
     }

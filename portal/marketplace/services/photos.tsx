@@ -63,6 +63,7 @@ function Upload({ listingId: id }: { listingId: string }): VNode {
           path: { id },
           query: { name: file.name },
           file,
+          part: `${file.name} ${file.size}`,
         });
       }
     } finally {

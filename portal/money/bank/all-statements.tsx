@@ -47,12 +47,13 @@ interface AccountUpload {
 }
 
 const uploadStatement = (
-  { file, encoding, buildingId = "" }: AccountUpload,
+  { key, file, encoding, buildingId = "" }: AccountUpload,
   dryRun: boolean,
 ): Promise<BankStatement> =>
   api.post("/buildings/{id}/statements", {
     path: { id: buildingId },
     file,
+    part: key,
     query: {
       dryRun,
       name: file.name.slice(-MAX_FILE_NAME_LENGTH),

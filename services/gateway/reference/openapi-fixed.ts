@@ -50,7 +50,7 @@ export const HEADER_PARAMETERS: JsonObject = {
     in: "header",
     required: false,
     description:
-      "If you repeat a request with the same key and body within 24 hours, nothing changes, and you get the stored response with `Idempotency-Replayed: true`. A response that contains a secret is not stored. Repeating such a request also changes nothing, but returns 409 IDEMPOTENCY_ANSWER_SHOWN_ONCE.",
+      "If you repeat a request with the same key and body within 24 hours, nothing changes, and you get the stored response with `Idempotency-Replayed: true`. A response that contains a secret is not stored. Repeating such a request also changes nothing, but returns 409 IDEMPOTENCY_ANSWER_SHOWN_ONCE. With the header `Idempotency-Replay: only`, a request whose key is unused is not executed, and gets 409 CONFLICT.",
     schema: { type: "string", pattern: "^[\\x21-\\x7e]{1,200}$" },
   },
 };

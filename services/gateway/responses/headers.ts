@@ -25,7 +25,7 @@ const COMMON_HEADERS: readonly (readonly [string, string])[] = [
 const CORS_EXPOSED_HEADERS =
   "ETag, Location, Retry-After, X-Request-Id, Idempotency-Replayed, Omitted-Count";
 const CORS_ALLOWED_HEADERS =
-  "Authorization, Content-Type, If-Match, If-None-Match, Idempotency-Key, Last-Event-ID, X-Request-Id, traceparent";
+  "Authorization, Content-Type, If-Match, If-None-Match, Idempotency-Key, Idempotency-Replay, Last-Event-ID, X-Request-Id, traceparent";
 const PREFLIGHT_MAX_AGE_S = "600";
 
 type HeaderSettings = Pick<GatewaySettings, "hstsSeconds" | "corsOrigins">;

@@ -7,6 +7,7 @@ import type { ActionSchema, Context, Service } from "moleculer";
 import { MongoError } from "mongodb";
 import type { EventMeta } from "#backbone";
 import {
+  ConflictError,
   OverloadedError,
   UnauthenticatedError,
   UnavailableError,
@@ -74,7 +75,7 @@ export function buildActionSchema(
       removeUndeclaredFields,
       (store) =>
         ctx.meta.isReplayOnly
-          ? Promise.reject(new OverloadedError())
+          ? Promise.reject(toReplayError(ctx.meta))
           : execute({ ...context, store }),
       ctx,
     );
@@ -100,6 +101,11 @@ export function buildActionSchema(
     },
   } as ActionSchema;
 }
+
+const toReplayError = ({ isReplayOnly }: CallMeta): Error =>
+  isReplayOnly === "asked"
+    ? new ConflictError("No request with this Idempotency-Key has been executed.")
+    : new OverloadedError();
 
 const toUnavailable = (error: unknown): unknown =>
   error instanceof MongoError

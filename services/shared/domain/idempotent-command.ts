@@ -18,8 +18,11 @@ export interface IdempotencyKeyMeta {
    * only under this name.
    */
   idempotencyOfSecret?: { action: string; key: string };
-  /** Set by the gateway if the service is overloaded. The action then must not run, but may return a stored response. */
-  isReplayOnly?: true;
+  /**
+   * The action must not run, but may return a stored response. The gateway sets it to true if the service is overloaded,
+   * and to "asked" if the client only wants to know whether its request has arrived.
+   */
+  isReplayOnly?: true | "asked";
 }
 
 /** Only one slow hash runs at a time, because logins need the same threads. */

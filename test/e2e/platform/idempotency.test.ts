@@ -27,16 +27,36 @@ describe("POST with an Idempotency-Key", () => {
     title,
     description: "It drips.",
   });
-  const postWithKey = (person: Person, path: string, key: string, body: unknown) =>
+  const postWithKey = (
+    person: Person,
+    path: string,
+    key: string,
+    body: unknown,
+    headers = {},
+  ) =>
     fetch(`${rest.url}/api/v1${path}`, {
       method: "POST",
       headers: {
         authorization: `Bearer ${person.token}`,
         "content-type": "application/json",
         "idempotency-key": key,
+        ...headers,
       },
       body: JSON.stringify(body),
     });
+
+  it("with Idempotency-Replay: only, a request gets its stored response, but is never executed", async () => {
+    const send = (headers = {}) =>
+      postWithKey(resident, "/tickets", "k-lookup", ticket("Looked up"), headers);
+    const lookUp = () => send({ "idempotency-replay": "only" });
+    expect(await (await lookUp()).json()).toMatchObject({
+      status: 409,
+      code: "CONFLICT",
+    });
+    const first = await send();
+    expect(first.headers.has("idempotency-replayed")).toBe(false);
+    expect(await (await lookUp()).json()).toEqual(await first.json());
+  });
 
   it("a repeated request gets the identical response, marked as replayed, and has no second effect", async () => {
     const first = await postWithKey(resident, "/tickets", "k-same", ticket());

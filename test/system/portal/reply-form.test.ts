@@ -202,6 +202,9 @@ describeInChromium("the reply form", () => {
     await failToSend(page, "**/comments", true);
     await field(page).fill("It is worse. Please come.");
     await button(page, "Send").click();
+    await sees(page, "Your change has not been sent.");
+    expect(await field(page).inputValue()).toBe("Please come.");
+    await button(page, "Send").click();
     await waitUntilSent(page);
     expect(await readComments(path)).toEqual(["It is worse.", "Please come."]);
     expect((await read(`${path}/attachments`)).items).toMatchObject([
@@ -225,7 +228,7 @@ describeInChromium("the reply form", () => {
     },
   );
 
-  it("reopening and resolving can be retried after a lost response, without an extra comment", async () => {
+  it("reopening and resolving can be retried after a lost response and a reload, without an extra comment", async () => {
     const path = await report();
     const [resident, caretaker] = [await open(ann, path), await open(carl, path)];
     for (const [page, name, status] of [
@@ -236,7 +239,8 @@ describeInChromium("the reply form", () => {
       await field(page).fill("I have looked at it.");
       await failToSend(page, "**/transitions", true, name);
       await page.locator(".status-line").getByText(status).waitFor();
-      await button(page, name).click();
+      await page.reload();
+      await button(page, "Send").click();
       await waitUntilSent(page);
     }
     expect(await readComments(path)).toEqual([]);

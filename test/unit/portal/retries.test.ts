@@ -11,6 +11,7 @@ it.each([
   [503, "COMMIT_UNKNOWN", true, 3],
   [503, "COMMIT_UNKNOWN", false, 1],
   [0, "", false, 1],
+  [0, "TIMED_OUT", true, 1],
   [409, "SLOT_TAKEN", true, 1],
 ])(
   "after %i %s, a request that is repeatable (%s) is sent %i times",
@@ -21,6 +22,20 @@ it.each([
     await jest.runAllTimersAsync();
     expect((await failure).code).toBe(code);
     expect(send).toHaveBeenCalledTimes(count);
+  },
+);
+
+it.each([
+  [[0, 409], true],
+  [[409], false],
+])(
+  "after the statuses %j, the request may have arrived: %s",
+  async (statuses, expected) => {
+    jest.useFakeTimers();
+    const send = () => Promise.reject(new ApiError(statuses.shift()));
+    const failure = withRetries(send, true).catch((error) => error);
+    await jest.runAllTimersAsync();
+    expect(await failure).toMatchObject({ status: 409, mayHaveArrived: expected });
   },
 );
 
