@@ -25,11 +25,14 @@ export default function NewPost(): VNode {
     const { id } = await api.post("/posts", {
       body: { buildingId, ...content },
       amend: {
-        send: ({ id }) =>
-          api.patch("/posts/{id}", {
-            path: { id },
-            body: { ...content, fileIds: content.fileIds ?? [] },
-          }),
+        send({ id, files }) {
+          // An edit adds its files to those that the post has.
+          const added = content.fileIds?.filter(
+            (fileId) => !files.some((file) => file.id === fileId),
+          );
+          const body = { ...content, fileIds: added?.length ? added : undefined };
+          return api.patch("/posts/{id}", { path: { id }, body });
+        },
       },
     });
     route(`/app/posts/${id}`, true);

@@ -22,7 +22,8 @@ const BOOTSTRAP_CSS = fileURLToPath(
 /** The oldest supported browsers. Older ones see a message, which is in `index.html` and `theme.css`. */
 const OLDEST_BROWSERS = ["safari16.4", "ios16.4", "chrome111", "edge111", "firefox121"];
 /** The components of Bootstrap that the portal doesn't use. Leaving out their rules saves 5 KB of the first download. */
-const UNUSED_COMPONENT = /\.(bs-)?(accordion|carousel|modal|navbar|offcanvas|popover|tooltip)\b/;
+const UNUSED_COMPONENT =
+  /\.(bs-)?(accordion|carousel|modal|navbar|offcanvas|popover|tooltip)\b/;
 const ICON_SIZES = [192, 512];
 
 export async function buildPortal(): Promise<void> {
@@ -136,7 +137,9 @@ async function buildStyleSheet(): Promise<string> {
     .join("\n")
     .replace(/\/\*(?!!).*?\*\//gs, "")
     .replace(/(?<=[{}])([^{}@]+)\{[^{}]*\}/g, (rule, selectors: string) =>
-      selectors.split(",").every((selector) => UNUSED_COMPONENT.test(selector)) ? "" : rule,
+      selectors.split(",").every((selector) => UNUSED_COMPONENT.test(selector))
+        ? ""
+        : rule,
     );
 }
 

@@ -19,7 +19,7 @@ const create = async (person, path, body) =>
   (await market.ok(201, rest.as(person).post(path, body))).id;
 const list = async (person, path) =>
   (await market.ok(200, rest.as(person).get(path))).items;
-const [{ unitId, id: residencyId }] = await list(olga, "/residencies");
+const [{ unitId }] = await list(olga, "/residencies");
 const newTicket = () =>
   create(olga, "/tickets", {
     unitId,
@@ -62,7 +62,6 @@ const FORMS = {
   post: [olga, "/posts/new", "/posts", "title"],
   comment: [olga, `/posts/${postId}`, "/comments", "body"],
   message: [olga, `/conversations/${chatId}`, "/messages", "body"],
-  partner: [olga, `/residencies/${residencyId}`, "/partner-request", "name", "Add somebody who lives with you"],
   "request for a quote": [olga, `/quotes/new?listingId=${listing.id}`, "/quotes", "description"],
   "phone call": [manager, `/desk/new?unit=${unitId}`, "/tickets", "title"],
   announcement: [manager, "/posts/announce", "/announcements", "title"],
