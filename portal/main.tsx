@@ -20,7 +20,9 @@ setTheme(darkModeQuery.matches);
 
 addEventListener("sessionchange", () => queryClient.clear());
 addEventListener("online", retryLogout);
-document.addEventListener("visibilitychange", () => document.hidden || checkRelease());
+document.addEventListener("visibilitychange", () => {
+  if (!document.hidden) void checkRelease();
+});
 void retryLogout();
 dropExpiredFiles();
 watchHistory();

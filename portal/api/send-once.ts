@@ -189,8 +189,9 @@ async function sendStep(sending: Sending): Promise<unknown> {
   if (step) run.visited.add(step);
   if (step?.outcome === "arrived" && reply && isSameRequest(step.attempts[0], attempt))
     return reply.data;
-  const hasArrived = step?.outcome === "edited" || step?.path !== write.path;
-  const earlier = step ? hasArrived && step : findReplacedStep(sending);
+  // A step has another path if an edit with this route has been added to it.
+  const isEdited = step?.outcome === "edited" || step?.path !== write.path;
+  const earlier = step ? isEdited && step : findReplacedStep(sending);
   if (earlier && (await lookUp(sending, earlier))) return settleEdit(sending, earlier);
   if (earlier) removeSteps(run, [earlier]);
   else if (step) return sendAttempt(sending, step);

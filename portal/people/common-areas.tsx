@@ -60,7 +60,12 @@ export function CommonAreas({ id }: { id: string }): VNode {
           title={t.addArea}
           submit={common.save}
           explain={explain}
-          onSubmit={({ text }) => addAreas(id, [text("name")])}
+          onSubmit={({ text }) =>
+            api.post("/buildings/{id}/common-areas", {
+              path: { id },
+              body: { name: text("name") },
+            })
+          }
         >
           <Field name="name" label={t.buildingName} help={t.areasHelp} maxLength={120} />
         </DialogButton>

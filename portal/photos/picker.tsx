@@ -61,7 +61,7 @@ export function usePhotos(draft: string): PhotoSelection {
   const latestFiles = useRef(files);
   const [uploadingNumber, setUploadingNumber] = useState<number>();
   useEffect(() => {
-    void loadDraftFiles(draft).then((draftFiles) => draftFiles[0] && add(draftFiles));
+    void loadDraftFiles(draft).then(add);
   }, [draft]);
   function set(newFiles: readonly File[]): void {
     latestFiles.current = newFiles;

@@ -342,7 +342,7 @@ describeInChromium("a form whose response is lost", () => {
       async function fillIn(): Promise<void> {
         if (opener) await button(page, opener).click();
         await enter(field, 1);
-        for (const required of await form.locator("[required]").all())
+        for (const required of await form.locator("[required]:visible").all())
           if (!(await required.inputValue())) await enter(required, 1);
       }
       await fillIn();
