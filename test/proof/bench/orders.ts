@@ -94,7 +94,7 @@ export const orders: Bench = {
     ...createRegressionGoals([LIBRARY, WITH_KEYS, WITH_AWAIT]),
   ],
   limit:
-    "With `later`, the library commits simultaneous orders together, whereas the hand-written shops need one transaction for each order. With awaited inserts, both send the same commands, and the library is slower because it does more for each order: it builds an envelope, keeps published events, and has seven indexes on its outbox instead of one. No single function stands out, and the change stream is not the cause.",
+    "The single thread of Node.js. With `later`, simultaneous orders share a commit, as in the fastest hand-written shop. That shop has equally large rows and indexes, so these are not the cause of the gap. The library does more for each order: it checks and copies data, builds an envelope, and stores receipts. Its own code takes about 40 % of the thread's time, and none of its functions more than 3 %. With awaited inserts, each order needs three commands in both shops, and the MongoDB driver takes about two thirds of the time.",
   warmUp: false,
   open: (options) =>
     openShops(
@@ -129,7 +129,7 @@ export const reading: Bench = {
     ...createRegressionGoals([WITH_DEFAULTS, WITH_OPTIONS]),
   ],
   limit:
-    "The single thread of Node.js is fully used. With its default options, the library sends the same six commands as the hand-written shop, but it also checks and copies data and builds envelopes. No single function stands out in the profile, and about 15 % of the time is in the library's own code. When tuned, it sends as few commands as the hand-written bulk version. The remaining difference is its work for each call and each message.",
+    "The single thread of Node.js. With its default options, the library sends the same six commands for an order as the hand-written shop. The MongoDB driver then takes about 60 % of the time, and the library's own code a quarter. When tuned, it sends no more commands than the hand-written bulk version. The remaining difference is its work for each call and each message, in which no function stands out.",
   warmUp: false,
   open: (options) =>
     openShops(
