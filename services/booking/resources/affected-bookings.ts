@@ -2,6 +2,8 @@
  * Finds the bookings that don't fit a changed resource, because it has shorter hours or a closed day, or has become
  * inactive.
  */
+import { isDeepStrictEqual } from "node:util";
+import { DAY_MS } from "#backbone/basics";
 import type { Names } from "#shared/directory/names";
 import type { AffectedBooking } from "../errors.ts";
 import type { BookingDoc } from "../model.ts";
@@ -20,6 +22,30 @@ export const viewAffected =
     to: to.toISOString(),
   });
 
+const cachedDays = new WeakMap<BookableResourceDoc, Map<string, Day[]>>();
+
+/**
+ * Returns the days around a booking, which may be more than it touches. They are calculated once for all bookings of the
+ * same UTC days, because a change of a resource checks thousands of bookings in one turn of the event loop.
+ */
+function getDaysAround(resource: BookableResourceDoc, start: number, end: number): Day[] {
+  const [first, last] = [Math.floor(start / DAY_MS), Math.ceil(end / DAY_MS)];
+  return cachedDays
+    .getOrInsertComputed(resource, () => new Map())
+    .getOrInsertComputed(`${first}/${last}`, () =>
+      computeDays(resource, first * DAY_MS, last * DAY_MS),
+    );
+}
+
+/** Returns whether the change leaves the resource open at the same times, as a new name or price does. */
+export const keepsOpeningTimes = (
+  before: BookableResourceDoc,
+  after: BookableResourceDoc,
+): boolean =>
+  (["status", "timeZone", "openingHours", "exceptions"] as const).every((field) =>
+    isDeepStrictEqual(before[field], after[field]),
+  );
+
 const isOpen = (days: readonly Day[], from: number, to: number): boolean =>
   days.some(({ windows }) =>
     windows.some(({ start, end }) => start <= from && from < end),
@@ -37,10 +63,10 @@ export function isAffectedByChange(
 ): boolean {
   if (after.status !== "active") return before.status === "active";
   const [start, end] = [from.getTime(), to.getTime()];
-  const slots = computeDays(before, start, end)
+  const slots = getDaysAround(before, start, end)
     .flatMap((day) => day.slots)
     .filter((slot) => slot.start >= start && slot.end <= end);
-  const days = computeDays(after, start, end);
+  const days = getDaysAround(after, start, end);
   return slots.some((slot) => !isOpen(days, slot.start, slot.end));
 }
 
@@ -50,7 +76,7 @@ export function isClosedDuring(
   { from, to }: Pick<BookingDoc, "from" | "to">,
 ): boolean {
   const [start, end] = [from.getTime(), to.getTime()];
-  const days = computeDays(resource, start, end);
+  const days = getDaysAround(resource, start, end);
   const slots = days
     .flatMap((day) => day.slots)
     .filter((slot) => slot.start < end && slot.end > start);

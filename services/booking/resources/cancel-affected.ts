@@ -3,7 +3,6 @@
  * manager must decide whether these bookings are kept or cancelled.
  */
 
-import { isDeepStrictEqual } from "node:util";
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import type { NameContext } from "#shared/directory/names";
 import { applyCancellation } from "../bookings/decisions.ts";
@@ -13,7 +12,12 @@ import { publishKept, publishReopened, publishStatusChange } from "../events.ts"
 import { ACTIVE_STATUSES, type BookingDoc } from "../model.ts";
 import { loadBookingNames } from "../names.ts";
 import { bookings, saveBooking } from "../repository.ts";
-import { isAffectedByChange, isClosedDuring, viewAffected } from "./affected-bookings.ts";
+import {
+  isAffectedByChange,
+  isClosedDuring,
+  keepsOpeningTimes,
+  viewAffected,
+} from "./affected-bookings.ts";
 import type { BookableResourceDoc } from "./resource.ts";
 
 const JOB_KIND = "close";
@@ -57,6 +61,7 @@ export async function checkNoneAffected(
   after: BookableResourceDoc,
   now: Date,
 ): Promise<void> {
+  if (keepsOpeningTimes(before, after)) return;
   const futureBookings = await bookings(context.store.db)
     .find(buildFutureFilter(after, now), { sort: { from: 1 } })
     .toArray();
@@ -81,7 +86,7 @@ export async function handleAffected(
   after: BookableResourceDoc,
   { affected, reason, actorId }: AffectedBookingsDecision,
 ): Promise<void> {
-  if (affected === undefined) return;
+  if (affected === undefined || keepsOpeningTimes(before, after)) return;
   const futureBookings = await bookings(tx)
     .find(buildFutureFilter(after, tx.now))
     .toArray();
@@ -112,8 +117,7 @@ export async function announceReopening(
   after: BookableResourceDoc,
   actorId: string,
 ): Promise<void> {
-  const fields = ["status", "openingHours", "exceptions"] as const;
-  if (fields.every((field) => isDeepStrictEqual(before[field], after[field]))) return;
+  if (keepsOpeningTimes(before, after)) return;
   for (const booking of await bookings(tx)
     .find(buildFutureFilter(after, tx.now))
     .toArray())

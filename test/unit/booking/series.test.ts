@@ -152,6 +152,25 @@ describe("changed opening hours", () => {
     expect(isAffected({ slotMinutes: 90, capacity: 2 })).toBe(false);
     expect(isAffected({ status: "inactive" })).toBe(true);
   });
+  it("calculates a day's hours as often for 500 bookings as for 50", () => {
+    const after = applyResourceChanges(before, hours("08:00", "12:00"), now);
+    function check(count) {
+      let reads = 0;
+      const watched = Object.defineProperty({ ...after }, "openingHours", {
+        get() {
+          reads++;
+          return after.openingHours;
+        },
+      });
+      const affected = Array.from({ length: count }, (_, n) => {
+        const [day, hour] = [`2027-03-1${n % 5}`, n % 2 === 0 ? 10 : 14];
+        return span(`${day}T${hour}:00:00Z`, `${day}T${hour + 1}:00:00Z`);
+      }).filter((booking) => isAffectedByChange(before, watched, booking));
+      expect(affected).toHaveLength(count / 2);
+      return reads;
+    }
+    expect(check(500)).toBe(check(50));
+  });
   it("changing the opening hours does not affect a booking that was already outside them", () => {
     const night = span("2027-03-05T22:00:00Z", "2027-03-05T23:00:00Z");
     expect(
