@@ -18,7 +18,7 @@ import { lowercaseRoleBuildingIds } from "./migrations/lowercase-building-ids.ts
 import { removeOverwrittenPasswords } from "./migrations/remove-overwritten-passwords.ts";
 import { scheduleRetiredBuildings } from "./migrations/retired-buildings.ts";
 import { resetJob } from "./passwords/reset.ts";
-import { retiredBuildingsJob } from "./roles/retired-buildings.ts";
+import { dismissWorkerJob, retiredBuildingsJob } from "./roles/retired-buildings.ts";
 
 export default domain(iam, {
   indexes: ensureIndexes,
@@ -50,6 +50,7 @@ export default domain(iam, {
     checkTermJob,
     correctTimeZonesJob,
     retiredBuildingsJob,
+    dismissWorkerJob,
   ],
   actions,
   handlers: {

@@ -200,36 +200,45 @@ export function publishStayUpdated(tx: ResidencyTx, residency: ResidencyDoc): vo
 }
 
 /**
- * Publishes that a residency was rejected, ended or revoked. The event says whether the user still lives in another
- * unit of the building, so that somebody who moves within the building is not told that they have left.
+ * Publishes that saved residencies were rejected, ended or revoked. Each event says whether the user still lives in
+ * another unit of the building, so that somebody who moves within the building is not told that they have left.
  */
-export async function publishResidencyClosed(
+export async function publishResidenciesClosed(
   tx: ResidencyTx,
-  residency: ResidencyDoc,
+  closedResidencies: readonly ResidencyDoc[],
   reason: "rejected" | "ended" | "revoked",
 ): Promise<void> {
-  const { userId, unitId, buildingId, reason: explanation } = residency;
-  const unit = await units(tx).findOne({ _id: unitId });
-  const otherUnitsFilter = { userId, buildingId, unitId: { $ne: unitId } };
-  const otherResidency = await residencies(tx).findOne({
-    ...otherUnitsFilter,
-    status: "verified",
-  });
-  const details = {
-    reason,
-    explanation,
-    stays: otherResidency !== null,
-    ...(residency.isContinued && { isContinued: true }),
-  };
-  tx.publish(
-    "resident.unverified",
-    {
-      ...buildResidencyPayload(residency),
-      ...(unit && { unitName: unit.name }),
-      ...details,
-    },
-    aggregateOf(residency),
-  );
+  if (closedResidencies.length === 0) return;
+  const unitDocs = await units(tx)
+    .find({ _id: { $in: closedResidencies.map(({ unitId }) => unitId) } })
+    .toArray();
+  const unitNames = new Map(unitDocs.map(({ _id, name }) => [_id, name]));
+  const homes = await residencies(tx)
+    .find({
+      userId: { $in: closedResidencies.map(({ userId }) => userId) },
+      status: "verified",
+    })
+    .toArray();
+  const homesByUser = Map.groupBy(homes, ({ userId }) => userId);
+  for (const residency of closedResidencies) {
+    const { userId, unitId, buildingId, reason: explanation } = residency;
+    const unitName = unitNames.get(unitId);
+    const stays = (homesByUser.get(userId) ?? []).some(
+      (home) => home.buildingId === buildingId && home.unitId !== unitId,
+    );
+    tx.publish(
+      "resident.unverified",
+      {
+        ...buildResidencyPayload(residency),
+        ...(unitName !== undefined && { unitName }),
+        reason,
+        explanation,
+        stays,
+        ...(residency.isContinued && { isContinued: true }),
+      },
+      aggregateOf(residency),
+    );
+  }
 }
 
 export function publishCodeRevoked(

@@ -310,14 +310,25 @@ export async function deleteLinkedContacts(
   await keepFormerStays(tx, [contact]);
 }
 
+export const toListedAs = ({
+  name = null,
+  email,
+  phone = null,
+  formerNames,
+}: ContactDoc) => ({
+  name,
+  email,
+  phone,
+  ...(formerNames && { formerNames }),
+});
+
 /** Copies the details of a contact that is being deleted to the person's residency. */
 export async function keepListedAs(
   tx: Tx<"residency">,
   filter: Filter<ResidencyDoc>,
-  { name = null, email, phone = null, formerNames }: ContactDoc,
+  contact: ContactDoc,
 ): Promise<void> {
-  const listedAs = { name, email, phone, ...(formerNames && { formerNames }) };
-  await residencies(tx).updateOne(filter, { $set: { listedAs } });
+  await residencies(tx).updateOne(filter, { $set: { listedAs: toListedAs(contact) } });
 }
 
 /**

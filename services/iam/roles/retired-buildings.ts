@@ -2,7 +2,8 @@
  * Ends the invitations to retired buildings, their deputies' terms, and the roles of their caretakers and tradespeople.
  * Managers keep theirs.
  */
-import type { Tx } from "#backbone";
+import { type JobKind, type Tx, untilDone } from "#backbone";
+import type { RoleGrant } from "#shared/actor";
 import { defineRetiredBuildingsJob } from "#shared/directory/retired-buildings";
 import type { IamDeps } from "../deps.ts";
 import { deputies } from "../deputies/deputy.ts";
@@ -12,6 +13,23 @@ import { users } from "../repository.ts";
 import { dismiss, WORKER_ROLES } from "./appointments.ts";
 
 const SYSTEM_ACTOR_ID = "system:iam";
+
+/**
+ * Revokes one role in a retired building. Each role has its own transaction, because one transaction for a large staff
+ * would conflict with every change to any of their accounts, and start again.
+ */
+export const dismissWorkerJob: JobKind<
+  "iam",
+  { userId: string; grant: RoleGrant; actorId: string }
+> = {
+  kind: "dismiss-worker",
+  run:
+    async ({ data: { userId, ...appointment } }, { deps }) =>
+    async (tx) => {
+      await dismiss(tx, deps, userId, appointment);
+    },
+  ...untilDone,
+};
 
 export async function closeBuildings(
   tx: Tx<"iam">,
@@ -28,15 +46,22 @@ export async function closeBuildings(
     .find({ buildingIds: { $in: buildingIds } })
     .toArray())
     await endTermInBuildings(tx, deps, term, buildingIds, actorId);
-  for (const user of await users(tx)
+  const workers = await users(tx)
     .find({ roles: { $elemMatch: filter } })
-    .toArray())
-    for (const grant of user.roles)
-      if (
-        WORKER_ROLES.includes(grant.role) &&
-        buildingIds.includes(grant.buildingId ?? "")
+    .toArray();
+  const jobs = workers.flatMap(({ _id: userId, roles }) =>
+    roles
+      .filter(
+        ({ role, buildingId }) =>
+          WORKER_ROLES.includes(role) && buildingIds.includes(buildingId ?? ""),
       )
-        await dismiss(tx, deps, user._id, { grant, actorId });
+      .map((grant) => ({
+        kind: dismissWorkerJob.kind,
+        key: `${grant.buildingId}/${grant.role}/${userId}`,
+        data: { userId, grant, actorId },
+      })),
+  );
+  await tx.schedule(...jobs);
 }
 
 export const retiredBuildingsJob = defineRetiredBuildingsJob<"iam">(

@@ -6,7 +6,7 @@ import { type JobKind, type Tx, untilDone } from "#backbone";
 import { later, MINUTE_MS, newId } from "#backbone/basics";
 import { blankAnswersWith } from "#backbone/support";
 import { loadPlaceNames } from "../buildings/place-names.ts";
-import { publishResidencyClosed } from "../events.ts";
+import { publishResidenciesClosed } from "../events.ts";
 import { ACCOUNT_DELETED, changeStatus, type ResidencyDoc } from "../model.ts";
 import {
   contacts,
@@ -58,7 +58,7 @@ async function endResidency(tx: ResidencyTx, residency: ResidencyDoc): Promise<v
     ...(isCurrentPayer(residency) && { isContinued: true }),
   };
   await saveResidency(tx, endedResidency, residency);
-  await publishResidencyClosed(tx, endedResidency, to);
+  await publishResidenciesClosed(tx, [endedResidency], to);
 }
 
 /**

@@ -7,7 +7,7 @@ import type { Store, Tx } from "#backbone";
 import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { loadResidencyView } from "../buildings/place-names.ts";
-import { publishResidencyClosed } from "../events.ts";
+import { publishResidenciesClosed } from "../events.ts";
 import { askAboutHousehold, endPartnerInvitations } from "../leaving/household.ts";
 import {
   canSeeResidency,
@@ -139,6 +139,6 @@ export async function closeNow(
   // Deletes the user's contact in this unit, because it would otherwise let the user join again at once.
   if (to !== "rejected") await deleteLinkedContacts(tx, closedResidency);
   if (to === "revoked") await endPartnerInvitations(tx, closedResidency);
-  await publishResidencyClosed(tx, closedResidency, to);
+  await publishResidenciesClosed(tx, [closedResidency], to);
   return closedResidency;
 }

@@ -7,7 +7,7 @@ import { DAY_MS } from "#backbone/basics";
 import {
   publishApproved,
   publishDecisionReminder,
-  publishResidencyClosed,
+  publishResidenciesClosed,
 } from "../events.ts";
 import { changeStatus, type ResidencyDoc } from "../model.ts";
 import {
@@ -121,7 +121,7 @@ export const moveOutJob: JobKind<"residency", ResidencyJobData> = {
       );
       await saveResidency(tx, updatedResidency, residency);
       await deleteLinkedContacts(tx, updatedResidency);
-      await publishResidencyClosed(tx, updatedResidency, "ended");
+      await publishResidenciesClosed(tx, [updatedResidency], "ended");
     },
   ...untilDone,
 };

@@ -6,11 +6,12 @@
 import type { Call, Tx } from "#backbone";
 import { typedKeys } from "#backbone/basics";
 import { type Actor, isKey } from "#shared/actor";
+import type { ContactDoc } from "../contacts/contacts.ts";
 import { keepFormerStays } from "../contacts/former-stays.ts";
 import { RetirementUnconfirmedError } from "../errors.ts";
-import { publishContactListUpdated } from "../events.ts";
-import { codes, contacts, residencies } from "../repository.ts";
-import { closeNow } from "../residencies/decide.ts";
+import { publishContactListUpdated, publishResidenciesClosed } from "../events.ts";
+import { changeStatus, type ResidencyDoc } from "../model.ts";
+import { codes, contacts, residencies, toListedAs } from "../repository.ts";
 import { archivePayers } from "./last-payers.ts";
 
 /** How many residents, pending requests to join, join codes and contacts a retirement affects. */
@@ -99,9 +100,12 @@ export function checkConfirmed(
     throw new RetirementUnconfirmedError({ ...affected });
 }
 
+const toStayKey = ({ unitId, userId }: ContactDoc | ResidencyDoc): string =>
+  `${userId}/${unitId}`;
+
 /**
  * Empties the units: ends their residencies, rejects pending requests to join, revokes their codes and deletes their
- * contacts.
+ * contacts. The number of commands doesn't depend on the number of people, so that a large building fits into a request.
  */
 export async function vacateUnits(
   tx: Tx<"residency">,
@@ -112,20 +116,38 @@ export async function vacateUnits(
   const activeResidencies = await residencies(tx)
     .find(buildActiveFilter(where))
     .toArray();
-  await archivePayers(tx, await contacts(tx).find(where).toArray(), activeResidencies);
-  for (const old of activeResidencies)
-    await closeNow(
+  const contactDocs = await contacts(tx).find(where).toArray();
+  await archivePayers(tx, contactDocs, activeResidencies);
+  const contactsByStay = Map.groupBy(contactDocs, toStayKey);
+  const ownContacts: ContactDoc[] = [];
+  const closedResidencies: ResidencyDoc[] = [];
+  for (const old of activeResidencies) {
+    const to = old.status === "pending" ? "rejected" : "ended";
+    const linkedContacts = (to === "ended" && contactsByStay.get(toStayKey(old))) || [];
+    ownContacts.push(...linkedContacts);
+    closedResidencies.push({
+      ...changeStatus({ ...old, isVacated: true }, to, { actorId }, tx.now),
+      ...(linkedContacts[0] && { listedAs: toListedAs(linkedContacts[0]) }),
+    });
+  }
+  if (closedResidencies.length > 0)
+    await residencies(tx).bulkWrite(
+      closedResidencies.map((replacement) => ({
+        replaceOne: { filter: { _id: replacement._id }, replacement },
+      })),
+    );
+  for (const reason of ["rejected", "ended"] as const)
+    await publishResidenciesClosed(
       tx,
-      { ...old, isVacated: true },
-      old.status === "pending" ? "rejected" : "ended",
-      { actorId },
+      closedResidencies.filter(({ status }) => status === reason),
+      reason,
     );
   await codes(tx).updateMany(buildUsableCodesFilter(where, tx.now), {
     $set: { revokedAt: tx.now },
   });
-  await keepFormerStays(tx, await contacts(tx).find(where).toArray(), {
-    isVacated: true,
-  });
-  const { deletedCount } = await contacts(tx).deleteMany(where);
-  publishContactListUpdated(tx, buildingId, actorId, { removed: deletedCount });
+  const otherContacts = [...new Set(contactDocs).difference(new Set(ownContacts))];
+  await keepFormerStays(tx, ownContacts);
+  await keepFormerStays(tx, otherContacts, { isVacated: true });
+  await contacts(tx).deleteMany(where);
+  publishContactListUpdated(tx, buildingId, actorId, { removed: otherContacts.length });
 }

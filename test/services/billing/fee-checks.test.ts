@@ -1,5 +1,6 @@
 /** Tests that the check of fee invoices reads only what a change can affect, and still finds every wrong invoice. */
 import { describe, expect, it } from "@jest/globals";
+import { onOccupancy } from "../../../services/billing/sources/house-fees/check-runs.ts";
 import { setUpBillingWithResidency } from "../../support/services/fee-houses.ts";
 
 const { billing, residency, records, bill, openHouse } =
@@ -225,4 +226,24 @@ describe("one flat's correction has the prices that depend on other flats' invoi
     await house.sell(house.ann);
     await expectSamePreview(house, [46_500]);
   });
+});
+
+it("a batch of move-outs asks for one check of each building", async () => {
+  const ids = [(await openChecked(1)).id, (await openChecked(1)).id];
+  const store = billing.broker.backbone.store("billing", { actorId: "system:billing" });
+  const keys = await store.inTransaction(async (tx) => {
+    const scheduledKeys = [];
+    const recordingTx = {
+      collection: (name) => tx.collection(name),
+      reschedule: ({ key }) => scheduledKeys.push(key),
+    };
+    await onOccupancy["resident.unverified"].handleAll(
+      Array.from({ length: 64 }, (_, n) => ({
+        event: { payload: { buildingId: ids[n % 2] } },
+        tx: recordingTx,
+      })),
+    );
+    return scheduledKeys;
+  });
+  expect(keys).toEqual(ids);
 });

@@ -354,3 +354,59 @@ it("the upgrade records a retirement without a history, and drops only a history
     retiredAt: null,
   });
 });
+
+it("retiring a building reads as often for twelve residents as for two, and keeps how each was listed", async () => {
+  const { db } = residency;
+  async function retire(count) {
+    const { id } = await asAdmin("residency.createBuilding", {
+      name: `Fir ${count}`,
+      address: "1 Fir Street",
+      timeZone: "UTC",
+    });
+    const user = newUser();
+    for (let n = 0; n < count; n++) {
+      const { id: unitId } = await asAdmin("residency.createUnit", { id, name: `F${n}` });
+      const { code } = await asAdmin("residency.createCode", { id: unitId });
+      // The same person lives in the first two units.
+      const { userId } = await residency.as(n < 2 ? user : newUser())("residency.claim", {
+        code,
+      });
+      await asAdmin("residency.createContact", { id: unitId, name: `Fay ${n}` });
+      if (n > 0)
+        await db.collection("contacts").updateOne({ unitId }, { $set: { userId } });
+    }
+    await db.command({ profile: 2 });
+    await asAdmin("residency.retireBuilding", {
+      id,
+      affected: { residents: count, contacts: 1 },
+    }).finally(() => db.command({ profile: 0 }));
+    const reads = await db
+      .collection("system.profile", { readConcern: { level: "local" } })
+      .countDocuments({ "command.find": { $in: ["units", "contacts", "residencies"] } });
+    await db.dropCollection("system.profile");
+    return { id, reads };
+  }
+  const [small, large] = [await retire(2), await retire(12)];
+  expect(small.reads).toBeGreaterThan(0);
+  expect(large.reads).toBe(small.reads);
+  const filter = { buildingId: small.id };
+  const ended = await db
+    .collection("residencies")
+    .find(filter)
+    .sort({ _id: 1 })
+    .toArray();
+  expect(
+    ended.map(({ status, live, listedAs }) => [status, live, listedAs?.name]),
+  ).toEqual([
+    ["ended", undefined, undefined],
+    ["ended", undefined, "Fay 1"],
+  ]);
+  const events = await residency.published("resident.unverified", filter);
+  expect(events.map(({ unitName, stays }) => [unitName, stays]).sort()).toEqual([
+    ["F0", false],
+    ["F1", false],
+  ]);
+  expect((await residency.published("contact_list.updated", filter)).at(-1).removed).toBe(
+    1,
+  );
+});

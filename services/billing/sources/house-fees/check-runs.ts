@@ -3,12 +3,14 @@
  * managers once of each fee invoice that has become wrong.
  */
 import {
+  type BatchHandler,
   type HandlersOf,
   type JobKind,
   type Settle,
   type Tx,
   untilDone,
 } from "#backbone";
+import { SHORT_LINGER } from "#shared/flow/lingering";
 import { ACCOUNTS } from "../../books/payers/repository.ts";
 import { loadOrCreateSettings } from "../../documents/invoices/load-settings.ts";
 import { findCorrections } from "./corrections.ts";
@@ -40,13 +42,34 @@ export async function scheduleFeeCheck(
     });
 }
 
+type OccupancyEvent =
+  | "resident.unverified"
+  | "residency.updated"
+  | "contact_list.updated"
+  | `unit.${"updated" | "retired" | "restored"}`;
+
+/**
+ * A check reads the whole building, and a retirement or an import publishes an event for each person. So a batch of
+ * events asks for only one check of each building.
+ */
+const scheduleFeeChecks: BatchHandler<OccupancyEvent, "billing"> = {
+  ...SHORT_LINGER,
+  async handleAll(batch) {
+    const lastByBuilding = new Map(
+      batch.map((arrival) => [arrival.event.payload.buildingId, arrival]),
+    );
+    for (const { event, tx } of lastByBuilding.values())
+      await scheduleFeeCheck(event, tx);
+  },
+};
+
 export const onOccupancy = {
-  "resident.unverified": scheduleFeeCheck,
-  "residency.updated": scheduleFeeCheck,
-  "contact_list.updated": scheduleFeeCheck,
-  "unit.updated": scheduleFeeCheck,
-  "unit.retired": scheduleFeeCheck,
-  "unit.restored": scheduleFeeCheck,
+  "resident.unverified": scheduleFeeChecks,
+  "residency.updated": scheduleFeeChecks,
+  "contact_list.updated": scheduleFeeChecks,
+  "unit.updated": scheduleFeeChecks,
+  "unit.retired": scheduleFeeChecks,
+  "unit.restored": scheduleFeeChecks,
 } satisfies HandlersOf<"billing">;
 
 export const checkRuns: JobKind<"billing", CheckJobData> = {
