@@ -34,6 +34,7 @@ import {
   MAX_CSV_EARNINGS,
   MAX_PDF_EARNINGS,
 } from "../../services/billing/sources/payouts/model.ts";
+import { MAX_WAITING_CONNECTIONS } from "../../services/gateway/access/listen-queue.ts";
 import { MAX_SLOW_WRITES } from "../../services/gateway/access/overload.ts";
 import { MAX_DEPTH } from "../../services/gateway/requests/json-guard.ts";
 import { buildRoutes } from "../../services/gateway/routes.ts";
@@ -107,6 +108,11 @@ export function renderLimitsPage(contracts: readonly Contract[]): string {
     [
       "Slow writes to one service, such as tickets",
       `${MAX_SLOW_WRITES} that have taken over ${readGatewaySettings(readEnv({})).slowWriteMs / 1_000} s (4 % of \`REQUEST_TIMEOUT_MS\`), not counting files`,
+      "New writes get 503 `OVERLOADED`.",
+    ],
+    [
+      "New connections that wait for a busy gateway",
+      `${MAX_WAITING_CONNECTIONS}, if they wait as long`,
       "New writes get 503 `OVERLOADED`.",
     ],
     ["Nesting of JSON", `${MAX_DEPTH} levels`, INVALID_INPUT],

@@ -18,6 +18,7 @@ import { loadFirm } from "#shared/firm";
 import { getServerUrl } from "#shared/settings/addresses";
 import { SESSION_CHANGED } from "../iam/contract.ts";
 import { ENTRIES_ADDED } from "../stream/contract.ts";
+import { watchListenQueue } from "./access/listen-queue.ts";
 import { OverloadGuard } from "./access/overload.ts";
 import { type CounterDoc, RateLimiter } from "./access/rate-limit.ts";
 import { createPathHandler, type PathHandler } from "./api.ts";
@@ -139,7 +140,10 @@ export default asServiceSchema("api", {
     this.stopSampling = metrics.sample(() =>
       metrics.set("http.streams.open", this.streams.size + this.overview.size, {}),
     );
-    this.addRoute({ ...ROUTE_OPTIONS, aliases: buildAliases(this) });
+    const { slowWriteMs } = this.gateway;
+    const isListenQueueLong = watchListenQueue(this.server, slowWriteMs);
+    const overload = new OverloadGuard(slowWriteMs, isListenQueueLong);
+    this.addRoute({ ...ROUTE_OPTIONS, aliases: buildAliases(this, overload) });
     reportListenErrors(this);
     // A middleware drains the requests before any service of this node stops, because running requests still need those
     // services.
@@ -207,9 +211,9 @@ function beginRequest(
  */
 function buildAliases(
   service: GatewayService,
+  overload: OverloadGuard,
 ): Record<string, (req: ApiRequest, res: ServerResponse) => Promise<void>> {
   const { broker, gateway, limiter, securityLog, inFlight, streams, overview } = service;
-  const overload = new OverloadGuard(gateway.slowWriteMs);
   const handlers: [string, PathHandler][] = [
     ...buildPages({ broker, isStopping: () => inFlight.stopping }),
   ].map(([path, page]) => [path, createPageHandler(page, gateway) as PathHandler]);

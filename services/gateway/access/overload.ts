@@ -1,6 +1,7 @@
 /**
  * Decides which writes are rejected while a service can't keep up. Without this, its line would grow until every
  * request timed out. Each service is judged separately, so that a slow one does not stop the writes to the others.
+ * A long queue of new connections stops the writes to all services, because only quick rejections shorten it.
  */
 import { recogniseDangers } from "#shared/danger/recognise";
 import { type Route, takesFile } from "../routes.ts";
@@ -27,18 +28,20 @@ function mayReportDanger({ def: { rest } }: Route, params: Params): boolean {
 
 export class OverloadGuard {
   readonly #slowMs: number;
+  readonly #isListenQueueLong: () => boolean;
   /** The running writes of each service, the oldest first. */
   readonly #writesByService = new Map<string, Set<{ startedAt: number }>>();
 
   /** @param slowMs the time after which a running write counts as slow */
-  constructor(slowMs: number) {
+  constructor(slowMs: number, isListenQueueLong: () => boolean) {
     this.#slowMs = slowMs;
+    this.#isListenQueueLong = isListenQueueLong;
   }
 
   mustReject(route: Route, params: Params): boolean {
     return (
       !isExempt(route) &&
-      this.#isOverloaded(route.service) &&
+      (this.#isOverloaded(route.service) || this.#isListenQueueLong()) &&
       !mayReportDanger(route, params)
     );
   }

@@ -1,6 +1,13 @@
 /** Tests which writes the gateway rejects while a service is overloaded. */
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { connect } from "node:net";
 import { afterEach, beforeEach, expect, it, jest } from "@jest/globals";
 import { contracts } from "../../../services/contracts.ts";
+import {
+  MAX_WAITING_CONNECTIONS,
+  watchListenQueue,
+} from "../../../services/gateway/access/listen-queue.ts";
 import {
   MAX_SLOW_WRITES,
   OverloadGuard,
@@ -17,8 +24,8 @@ const GAS = "There is a strong smell of gas in the kitchen.";
 beforeEach(() => void jest.useFakeTimers());
 afterEach(() => void jest.useRealTimers());
 
-function createGuard() {
-  const guard = new OverloadGuard(SLOW_MS);
+function createGuard(isListenQueueLong = false) {
+  const guard = new OverloadGuard(SLOW_MS, () => isListenQueueLong);
   return {
     rejects: (name, params = SQUEAK) => guard.mustReject(routes.get(name), params),
     /** Starts writes, and returns a function that ends them. */
@@ -112,4 +119,42 @@ it("every field that a route names for dangers is one of its parameters", () => 
     (def.rest.dangerIn ?? []).filter((field) => !(field in def.params.properties)),
   );
   expect(unknownFields).toEqual([]);
+});
+
+it("rejects writes while many new connections wait, but no read and no danger", () => {
+  const { rejects } = createGuard(true);
+  expect(rejects("POST /tickets")).toBe(true);
+  expect(rejects("POST /tickets", { title: GAS })).toBe(false);
+  expect(rejects("GET /tickets")).toBe(false);
+});
+
+it.each([
+  ["long while many connections wait", 2 * MAX_WAITING_CONNECTIONS, 0, true],
+  ["not long if few connections wait", MAX_WAITING_CONNECTIONS / 2, 0, false],
+  [
+    "not long if the connections wait only briefly",
+    2 * MAX_WAITING_CONNECTIONS,
+    600_000,
+    false,
+  ],
+])("the listen queue is %s", async (_, count, slowMs, isExpected) => {
+  jest.useRealTimers();
+  await using server = createServer();
+  const isLong = watchListenQueue(server, slowMs);
+  let wasLong = false;
+  server.on("connection", () => {
+    wasLong ||= isLong();
+  });
+  await new Promise((done) => server.listen(0, "127.0.0.1", done));
+  const open = (length) =>
+    Promise.all(
+      Array.from({ length }, () =>
+        once(connect(server.address().port, "127.0.0.1").end().resume(), "close"),
+      ),
+    );
+  await open(count);
+  expect(wasLong).toBe(isExpected);
+  // This connection waits behind the server's probes.
+  await open(1);
+  expect(isLong()).toBe(false);
 });
