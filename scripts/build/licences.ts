@@ -76,8 +76,9 @@ export function renderProductLicences(root: string): string {
 ${read(root, "LICENSE")}
 
 The notices of what the portal bundles are in portal/built/LICENSES.txt. The packages below are used unchanged: npm
-installs them with Residents, or their files are in dist/node_modules, and the image has them in node_modules. In the
-image, the notices of Node.js are in /usr/local/LICENSE, and those of Debian in /usr/share/doc.`;
+installs them with Residents, or their files are in dist/node_modules, and the image has them in node_modules. The
+folder bundled has copies of some of them, joined into fewer files. In the image, the notices of Node.js are in
+/usr/local/LICENSE, and those of Debian in /usr/share/doc.`;
   const vendored = Object.keys(VENDORED).map((name) => join(root, "node_modules", name));
   return renderLicences(preface, [...findRuntimePackages(root), ...vendored]);
 }

@@ -4,6 +4,8 @@ import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
+import { ROOT } from "#harness/root";
+import { bundlePackages } from "../../scripts/build/bundle.ts";
 import { build } from "../../scripts/build/product.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
@@ -55,6 +57,28 @@ describe("the build", () => {
     });
     expect(String(execFileSync(process.execPath, [join(dist, "deploy/node.mjs")]))).toBe(
       '42 $clock.ts fetch("/video/part.ts")\n',
+    );
+  });
+
+  it("runs on the bundles of typebox, jose and uuid, whose entries share their state", async () => {
+    const dist = buildProject({
+      "package.json": '{ "type": "module" }',
+      "services/shop/shop.service.ts": [
+        'import { decodeJwt } from "jose";',
+        'import Type, { type Static } from "typebox";',
+        'import { Compile } from "typebox/compile";',
+        'import Format from "typebox/format";',
+        'import {\n  v7,\n} from "uuid";',
+        'Format.Set("tap", (text) => text === "tap");',
+        'const taps = Compile(Type.String({ format: "tap" }));',
+        'const ids = Compile(Type.String({ format: "uuid" }));',
+        'console.log(taps.Check("tap"), taps.Check("top"), ids.Check(v7()), ids.Check("7"), decodeJwt("e30.e30."));',
+      ].join("\n"),
+    });
+    await bundlePackages(ROOT, dist);
+    const service = join(dist, "services/shop/shop.service.js");
+    expect(String(execFileSync(process.execPath, [service]))).toBe(
+      "true false true false {}\n",
     );
   });
 

@@ -28,7 +28,7 @@ const START_COMMANDS = {
 };
 type Distribution = keyof typeof START_COMMANDS;
 
-const BUILD_SCRIPT = '(await import("./scripts/build/product.ts")).build(".", "dist")';
+const BUILD_SCRIPT = "scripts/build/build-product.ts";
 /** The port from which each variant searches for a free port. */
 const FIRST_PORT = 21_000;
 const NO_WARNING_FLAG = "--disable-warning=ExperimentalWarning";
@@ -42,7 +42,7 @@ function copyCode(from: string, distribution: Distribution): string {
   symlinkSync(join(from, "node_modules"), join(root, "node_modules"));
   mkdirSync(join(root, ".data"));
   if (distribution === "package")
-    execFileSync(process.execPath, [NO_WARNING_FLAG, "-e", BUILD_SCRIPT], { cwd: root });
+    execFileSync(process.execPath, [NO_WARNING_FLAG, BUILD_SCRIPT], { cwd: root });
   return root;
 }
 
@@ -120,7 +120,7 @@ export const start: Bench = {
   warmUp: false,
   goals: [relativeGoal("checkout", 0.6), relativeGoal("package", 0.5)],
   limit:
-    "The node loads about 2,900 modules from the compile cache, and checks that every index and queue exists.",
+    "The node loads thousands of modules from the compile cache, and checks that every index and queue exists. The package bundles typebox, jose and uuid, which saves about 740 modules.",
   async open({ against }) {
     const versions: CodeVersion[] = [
       CURRENT_CODE,
