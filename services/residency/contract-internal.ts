@@ -197,6 +197,19 @@ export const internalActions = {
       ),
     }),
   }),
+  pendingBuildings: action({
+    summary: "Return the buildings in which a user's newest requests to join are pending",
+    access: "internal",
+    params: { userId: Id },
+    result: Type.Object({ buildingIds: Type.Array(Id) }),
+  }),
+  countClaims: action({
+    summary:
+      "Count the requests to join and the requests for a partner that wait in each of these buildings",
+    access: "internal",
+    params: { buildingIds: Type.Array(Id) },
+    result: Type.Object({ counts: Type.Array(Type.Integer()) }),
+  }),
   everResident: action({
     summary:
       "Return those of the users who have, had or will have a verified residency in a building",

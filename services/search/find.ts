@@ -30,7 +30,7 @@ import {
 import { expandSynonyms } from "./related.ts";
 import type { Languages } from "./repository.ts";
 import { parseSignificantWords } from "./thesaurus/meaning.ts";
-import { findByPrefix, findSameStem, findSimilar } from "./vocabulary.ts";
+import { findCloseWords, findSimilar } from "./vocabulary.ts";
 
 /**
  * The maximum number of documents that one lookup loads for ranking, which is more than anybody pages through. If more
@@ -167,7 +167,6 @@ function expandWords(
   words: readonly QueryWord[],
 ): Promise<ExpandedWord[]> {
   const vocabulary = vocabularyCollection(db, generation);
-  const { vocabularies: vocabularyBuildingIds } = access;
   return Promise.all(
     words.map(async (queryWord) => {
       const spellings = [queryWord.word, ...queryWord.variants];
@@ -176,19 +175,12 @@ function expandWords(
           ? isUsableAsPrefix(word)
           : isAlphabetic(word) && word.length > 3,
       );
-      const [prefixMatches, stems] = await Promise.all([
-        Promise.all(
-          prefixes.map((word) => findByPrefix(vocabulary, vocabularyBuildingIds, word)),
-        ),
-        Promise.all(
-          spellings
-            .filter(isAlphabetic)
-            .map((word) =>
-              findSameStem(vocabulary, vocabularyBuildingIds, word, languages),
-            ),
-        ),
-      ]);
-      return expandToCloseMatches(queryWord, stems.flat(), prefixMatches.flat());
+      const { sameStem, samePrefix } = await findCloseWords(
+        vocabulary,
+        access.vocabularies,
+        { words: spellings.filter(isAlphabetic), languages, prefixes },
+      );
+      return expandToCloseMatches(queryWord, sameStem, samePrefix);
     }),
   );
 }

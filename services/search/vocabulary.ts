@@ -3,7 +3,7 @@
  * small list, instead of in all documents. Other word forms are found by MongoDB's text index, prefixes by a range of
  * `_id`, and typing errors by trigrams (sequences of three letters).
  */
-import type { Collection } from "mongodb";
+import type { Collection, Document } from "mongodb";
 import type { Tx } from "#backbone";
 import { getMinSharedTrigrams, isAlphabetic, toTrigrams } from "#shared/text/typos";
 import { ALL_BUILDINGS } from "./access.ts";
@@ -92,70 +92,96 @@ export const wordDoc = (
 const MAX_STEMS = 200;
 const MAX_PREFIX_MATCHES = 100;
 const MAX_SIMILAR_WORDS = 200;
-const OPTIONS = { projection: { _id: 0, word: 1 } };
 const toWords = (wordDocs: readonly Pick<WordDoc, "word">[]): string[] =>
   wordDocs.map(({ word }) => word);
 
-/**
- * Finds the words in the buildings' vocabularies that have the same stem as the given word, such as "leaks" for
- * "leaking". It runs one query for each language, because a text query supports only one language.
- */
-export async function findSameStem(
-  words: Collection<WordDoc>,
-  buildings: readonly string[],
-  word: string,
-  languages: readonly string[],
-): Promise<string[]> {
-  const wordDocs = await Promise.all(
-    languages.map(($language) =>
-      words
-        .find(
-          { $text: { $search: word, $language }, building: { $in: [...buildings] } },
-          OPTIONS,
-        )
-        .limit(MAX_STEMS)
-        .toArray(),
-    ),
+type FoundWord = Pick<WordDoc, "building" | "word">;
+
+/** Runs several pipelines with one command, and returns the words that each has found. */
+async function findTogether(
+  vocabulary: Collection<WordDoc>,
+  pipelines: readonly Document[][],
+): Promise<FoundWord[][]> {
+  const found = { $push: { building: "$building", word: "$word" } };
+  const [first, ...others] = pipelines.map((stages, _id) => [
+    ...stages,
+    { $group: { _id: { $literal: _id }, found } },
+  ]);
+  if (!first) return [];
+  const coll = vocabulary.collectionName;
+  const results = await vocabulary
+    .aggregate<{ _id: number; found: FoundWord[] }>([
+      ...first,
+      ...others.map((pipeline) => ({ $unionWith: { coll, pipeline } })),
+    ])
+    .toArray();
+  return pipelines.map(
+    (_, index) => results.find(({ _id }) => _id === index)?.found ?? [],
   );
-  return toWords(wordDocs.flat());
 }
 
-/**
- * Finds the words that begin with the prefix. For each building, it returns the first `MAX_PREFIX_MATCHES` words in
- * alphabetical order.
- */
-export async function findByPrefix(
-  words: Collection<WordDoc>,
-  buildings: readonly string[],
-  prefix: string,
-): Promise<string[]> {
-  const ranges = buildings.map((building) => ({
+function buildPrefixPipeline(buildings: readonly string[], prefix: string): Document[] {
+  const $or = buildings.map((building) => ({
     _id: {
       $gte: buildWordId(building, prefix),
       $lt: `${buildWordId(building, prefix)}\u{10ffff}`,
     },
   }));
-  if (ranges.length > 1) {
-    const limit = ranges.length * MAX_PREFIX_MATCHES;
-    const prefixDocs = await words
-      .find(
-        { $or: ranges },
-        { projection: { building: 1, word: 1 }, sort: { _id: 1 }, limit },
-      )
-      .toArray();
-    // If the combined query has reached its limit, one building's words may have displaced another's. Each building is
-    // then queried separately.
-    if (prefixDocs.length < limit) {
-      const byBuilding = Map.groupBy(prefixDocs, ({ building }) => building);
-      return toWords(
-        buildings.flatMap((id) => byBuilding.get(id)?.slice(0, MAX_PREFIX_MATCHES) ?? []),
-      );
-    }
-  }
-  const wordDocs = await Promise.all(
-    ranges.map((range) => words.find(range, OPTIONS).limit(MAX_PREFIX_MATCHES).toArray()),
+  return [
+    { $match: { $or } },
+    { $sort: { _id: 1 } },
+    { $limit: buildings.length * MAX_PREFIX_MATCHES },
+  ];
+}
+
+/**
+ * Looks up one word of a query in the buildings' vocabularies, usually with one command.
+ * @returns the words with the same stem as one of `words`, such as "leaks" for "leaking", and each building's first
+ * `MAX_PREFIX_MATCHES` words that begin with one of `prefixes`
+ */
+export async function findCloseWords(
+  vocabulary: Collection<WordDoc>,
+  buildings: readonly string[],
+  {
+    words,
+    languages,
+    prefixes,
+  }: Record<"words" | "languages" | "prefixes", readonly string[]>,
+): Promise<{ sameStem: string[]; samePrefix: string[] }> {
+  if (buildings.length === 0) return { sameStem: [], samePrefix: [] };
+  // A text query supports only one language.
+  const stemPipelines = words.flatMap(($search) =>
+    languages.map(($language) => [
+      { $match: { $text: { $search, $language }, building: { $in: buildings } } },
+      { $limit: MAX_STEMS },
+    ]),
   );
-  return toWords(wordDocs.flat());
+  const results = await findTogether(vocabulary, [
+    ...prefixes.map((prefix) => buildPrefixPipeline(buildings, prefix)),
+    ...stemPipelines,
+  ]);
+  const samePrefix = await Promise.all(
+    prefixes.map(async (prefix, index) => {
+      const found = results[index] ?? [];
+      const byBuilding = Map.groupBy(found, ({ building }) => building);
+      // If the combined query has reached its limit, one building's words may have displaced another's. Each building is
+      // then queried separately.
+      const isCutOff =
+        buildings.length > 1 && found.length === buildings.length * MAX_PREFIX_MATCHES;
+      const lists = await Promise.all(
+        buildings.map(async (id) =>
+          isCutOff
+            ? (await findTogether(vocabulary, [buildPrefixPipeline([id], prefix)])).flat()
+            : (byBuilding.get(id)?.slice(0, MAX_PREFIX_MATCHES) ?? []),
+        ),
+      );
+      return lists.flat();
+    }),
+  );
+  return {
+    sameStem: toWords(results.slice(prefixes.length).flat()),
+    samePrefix: toWords(samePrefix.flat()),
+  };
 }
 
 /**

@@ -60,7 +60,7 @@ export { CategorySchema, PrioritySchema, TicketSchema };
 
 const AuthoredText = nullable(Type.Object({ authorId: Id, text: Type.String() }));
 
-export { ActivitySchema } from "./desk/schemas.ts";
+export { ActiveCountsSchema, ActivitySchema } from "./desk/schemas.ts";
 export { IncidentSchema };
 
 export const tickets = defineContract({

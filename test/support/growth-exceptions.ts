@@ -50,7 +50,7 @@ const EXCEPTIONS: readonly Exception[] = [
   },
   {
     asked: /^\/tickets as admin$/,
-    reads: "tickets.names",
+    reads: "tickets.$cmd",
     growsWith: ["buildings"],
     why: "It reads the names on one page, whose tickets come from more buildings.",
   },

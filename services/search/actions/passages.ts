@@ -16,7 +16,7 @@ export const passages = implement(
     const { buildingId, question, limit } = params;
     const [residencies, pendingBuildingIds] = await Promise.all([
       loadHomesOrEmpty(call, actor),
-      loadPendingBuildingIds(call),
+      loadPendingBuildingIds(call, actor),
     ]);
     if (!belongsTo(actor, buildingId) && !pendingBuildingIds.includes(buildingId))
       throw new NotFoundError("The building");

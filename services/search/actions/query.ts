@@ -24,7 +24,7 @@ export const query = implement(
     const cursorPosition = cursor === undefined ? undefined : parseCursor(cursor);
     const [residencies, pendingBuildingIds] = await Promise.all([
       loadHomesOrEmpty(call, actor),
-      loadPendingBuildingIds(call),
+      loadPendingBuildingIds(call, actor),
     ]);
     const access = buildSearchAccess(actor, residencies, pendingBuildingIds, buildingId);
     // The status is filtered in the database query. The type is filtered afterwards in memory, because the response

@@ -1,44 +1,27 @@
-/**
- * Loads documents by `_id` outside of transactions. Concurrent reads are combined into one query, because a round trip
- * to MongoDB costs far more than an additional document.
- */
-import DataLoader from "dataloader";
+/** Loads documents by `_id` outside of transactions. */
 import type { Collection, Db, Document, WithId } from "mongodb";
 import type { Doc } from "#backbone/support";
+import { shareReads } from "./share-reads.ts";
 
 interface DocumentKey {
   collection: string;
   id: string;
 }
 
-const loaders = new WeakMap<Db, DataLoader<DocumentKey, unknown>>();
+const loadById = shareReads(async (db, keys: readonly DocumentKey[]) => {
+  const loadedDocs = await loadDocuments(db, keys);
+  const docs = new Map(loadedDocs.map(({ from, doc }) => [`${from}/${doc._id}`, doc]));
+  return keys.map(({ collection, id }) => docs.get(`${collection}/${id}`) ?? null);
+});
 
 /**
- * Returns a function that loads a document of the collection by its id. All such reads of a database within one turn of
- * the event loop share one query, even across requests and collections.
- *
- * The query starts after all of these reads were requested, and nothing is cached, so callers see their own writes.
- * Callers that request the same id get the same object, so they must not modify it.
+ * Returns a function that loads a document of the collection by its id. Simultaneous reads of a database share one query
+ * (see `shareReads`), even across collections, so callers must not modify the document.
  */
-export function createIdLoader<T extends Doc>({
-  db,
-  collectionName: collection,
-}: Collection<T>): (id: string) => Promise<WithId<T> | null> {
-  const loader = loaders.getOrInsertComputed(db, createLoader);
-  return (id) => loader.load({ collection, id }) as Promise<WithId<T> | null>;
-}
-
-const createLoader = (db: Db): DataLoader<DocumentKey, unknown> =>
-  new DataLoader(
-    async (keys) => {
-      const loadedDocs = await loadDocuments(db, keys);
-      const docs = new Map(
-        loadedDocs.map(({ from, doc }) => [`${from}/${doc._id}`, doc]),
-      );
-      return keys.map(({ collection, id }) => docs.get(`${collection}/${id}`) ?? null);
-    },
-    { cache: false, batchScheduleFn: (run) => setImmediate(run) },
-  );
+export const createIdLoader =
+  <T extends Doc>({ db, collectionName: collection }: Collection<T>) =>
+  (id: string): Promise<WithId<T> | null> =>
+    loadById(db, { collection, id }) as Promise<WithId<T> | null>;
 
 interface LoadedDoc {
   from: string;

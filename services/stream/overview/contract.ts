@@ -4,7 +4,7 @@ import { action } from "#shared/contract";
 import { described, Id, nullable, Time, TimeZone } from "#shared/fields";
 import { MoneyOverviewSchema } from "../../billing/contract.ts";
 import { UsageSchema } from "../../booking/contract.ts";
-import { ActivitySchema } from "../../tickets/contract.ts";
+import { ActiveCountsSchema, ActivitySchema } from "../../tickets/contract.ts";
 
 const Day = Type.String({ format: "date" });
 const OverdueSchema = Type.Object({
@@ -41,17 +41,9 @@ const OverviewSchema = Type.Object({
     ),
   ),
   tickets: nullable(
-    Type.Object(
-      {
-        open: Type.Integer(),
-        overdue: Type.Integer(),
-        unassigned: Type.Integer(),
-        urgent: Type.Integer(),
-      },
-      {
-        description:
-          "Counts of the tickets that are open or in progress, or null if the ticket service is unavailable.",
-      },
+    described(
+      ActiveCountsSchema,
+      "Counts of the tickets that are open or in progress, or null if the ticket service is unavailable.",
     ),
   ),
 });

@@ -11,11 +11,6 @@ import type { Start, WorkCount } from "./schemas.ts";
 
 /** The page size. Only the first page of each list is counted, and `isMore` is set if that page is full. */
 const limit = 100;
-/**
- * The number of buildings that are queried at once. It keeps a manager of many buildings from using up the connections
- * of other services.
- */
-export const BUILDING_CONCURRENCY = 5;
 
 export async function countWork(
   reader: TolerantReader,
@@ -69,53 +64,35 @@ async function countTicketWork({ get: tryCall }: TolerantReader): Promise<WorkCo
 }
 
 async function countManagerWork(
-  { list }: TolerantReader,
-  managedBuildingIds: string[],
+  { get: tryCall, list }: TolerantReader,
+  buildingIds: string[],
 ): Promise<WorkCount[]> {
-  const [cases, bookings] = await Promise.all([
+  const [cases, bookings, claims, transfers] = await Promise.all([
     list("community.listCases", { status: "pending", limit }),
     list("booking.list", { status: "pending_approval", limit }),
+    tryCall("residency.countClaims", { buildingIds }),
+    tryCall("billing.countOpenTransfers", { buildingIds }),
   ]);
-  async function countBuildingWork(buildingId: string): Promise<WorkCount[]> {
-    const [pendingResidencies, partnerRequests, transfers] = await Promise.all([
-      list("residency.listResidencies", { buildingId, status: "pending", limit }),
-      list("residency.listResidencies", { buildingId, withPartnerRequest: true, limit }),
-      list("billing.listTransfers", {
-        id: buildingId,
-        status: "open",
-        direction: "both",
-        limit,
-      }),
-    ]);
-    const countInBuilding = (
-      kind: WorkCount["kind"],
-      page: { buildingId: string }[],
-    ): WorkCount => ({
+  return buildingIds.flatMap((buildingId, index) => {
+    const fromPage = (kind: WorkCount["kind"], page: { buildingId: string }[]) => ({
       kind,
       buildingId,
       count: page.filter((item) => item.buildingId === buildingId).length,
       isMore: page.length === limit,
     });
+    const fromCount = (kind: WorkCount["kind"], count = 0) => ({
+      kind,
+      buildingId,
+      count: Math.min(count, limit),
+      isMore: count >= limit,
+    });
     return [
-      countInBuilding(
-        "claims",
-        [...pendingResidencies, ...partnerRequests].slice(0, limit),
-      ),
-      countInBuilding("moderation_cases", cases),
-      countInBuilding("bookings", bookings),
-      countInBuilding("transfers", transfers),
+      fromCount("claims", claims?.counts[index]),
+      fromPage("moderation_cases", cases),
+      fromPage("bookings", bookings),
+      fromCount("transfers", transfers?.counts[index]),
     ];
-  }
-  const workCounts: WorkCount[] = [];
-  for (
-    let offset = 0;
-    offset < managedBuildingIds.length;
-    offset += BUILDING_CONCURRENCY
-  ) {
-    const batch = managedBuildingIds.slice(offset, offset + BUILDING_CONCURRENCY);
-    workCounts.push(...(await Promise.all(batch.map(countBuildingWork))).flat());
-  }
-  return workCounts;
+  });
 }
 
 async function countDisputes({ list }: TolerantReader): Promise<WorkCount[]> {

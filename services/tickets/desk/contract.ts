@@ -14,6 +14,7 @@ import {
   TicketSchema,
 } from "../schemas.ts";
 import {
+  ActiveCountsSchema,
   ActivitySchema,
   filterParams,
   OutcomeSchema,
@@ -83,6 +84,12 @@ export const deskActions = {
     params: listParams,
     result: TotalsSchema,
     rest: { method: "GET", path: "/tickets/totals" },
+  }),
+  countActive: action({
+    summary: "Count the tickets that are open or in progress in each of these buildings",
+    access: "internal",
+    params: { buildingIds: ids },
+    result: Type.Object({ items: Type.Array(ActiveCountsSchema) }),
   }),
   getActivity: action({
     summary: "Count the tickets of a building that were opened and ended in some weeks",

@@ -112,6 +112,13 @@ export const TotalsSchema = Type.Object({
   byCategory: Type.Record(Type.String(), count),
 });
 
+export const ActiveCountsSchema = Type.Object({
+  open: Type.Integer(),
+  overdue: Type.Integer(),
+  unassigned: Type.Integer(),
+  urgent: Type.Integer(),
+});
+
 export const ActivitySchema = Type.Object({
   opened: Type.Array(count, {
     description: "The number of tickets that were created in each week.",

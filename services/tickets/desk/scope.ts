@@ -35,6 +35,11 @@ export interface Scope {
  */
 const NOT_MERGED = { "desk.merged": false };
 
+export const buildStaffScope = (buildingIds: string[]): Scope => ({
+  filter: { buildingId: { $in: buildingIds }, ...NOT_MERGED },
+  by: "building",
+});
+
 /**
  * Returns the filters ("scopes") for the tickets that the actor may see, one for each of their roles: staff, reporter
  * and contractor. No ticket matches two of them.
@@ -52,10 +57,7 @@ export function buildScopes(actor: Actor, buildingId: string | undefined): Scope
   }
   if (isAdmin(actor)) return [{ filter: NOT_MERGED, by: "all" }];
   const staffBuildingIds = [...new Set(staffBuildingsOf(actor))];
-  const staffScope: Scope = {
-    filter: { buildingId: { $in: staffBuildingIds }, ...NOT_MERGED },
-    by: "building",
-  };
+  const staffScope = buildStaffScope(staffBuildingIds);
   if (isKey(actor)) return [staffScope];
   const otherBuildingIds = listBuildings(actor, "visit").filter(
     (id) => !staffBuildingIds.includes(id),

@@ -28,11 +28,17 @@ export interface CountQuery {
   words: ReturnType<typeof parseSearchWords>;
 }
 
-const buildPipeline = (scope: Scope, filter: CountQuery["filter"], now: Date) => [
+const buildPipeline = (
+  scope: Scope,
+  filter: CountQuery["filter"],
+  now: Date,
+  extraKeys: object = {},
+) => [
   { $match: whereOf(scope, filter, "created") },
   {
     $group: {
       _id: {
+        ...extraKeys,
         status: "$status",
         rank: "$desk.rank",
         category: "$category",
@@ -63,6 +69,19 @@ export async function computeTotals(
     }),
   );
   return summariseGroups(groupsByScope.flat());
+}
+
+/** Counts the tickets that are open or in progress with one command, and returns a function that gives a building's totals. */
+export async function countActiveByBuilding(db: Db, scope: Scope, now: Date) {
+  const filter: CountQuery["filter"] = [{ status: { $in: ["open", "in_progress"] } }];
+  const groups = await tickets(db)
+    .aggregate<TicketGroup & { _id: { buildingId: string } }>(
+      buildPipeline(scope, filter, now, { buildingId: "$buildingId" }),
+      hintOf({ ...scope, isUnfinished: true }, "created", false),
+    )
+    .toArray();
+  const groupsByBuilding = Map.groupBy(groups, ({ _id }) => _id.buildingId);
+  return (buildingId: string) => summariseGroups(groupsByBuilding.get(buildingId) ?? []);
 }
 
 export async function countTickets(db: Db, query: CountQuery): Promise<number> {

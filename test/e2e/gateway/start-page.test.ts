@@ -1,12 +1,15 @@
 /** Tests the summary for the portal's start page (GET /start), and the visits shown with tickets. */
 import { describe, expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
 import { buildOfferLines } from "#harness/market";
 import type { Body, Person } from "#harness/product";
 import { allServices } from "#harness/product";
+import { profileReads } from "../../support/examined.ts";
 import { DAY, setUpMarketplace } from "../../support/fixtures/marketplace.ts";
 import { newStaff } from "../../support/fixtures/product.ts";
 
 const {
+  world,
   rest,
   till,
   market,
@@ -248,6 +251,42 @@ it("the start page shows open incidents, and shows a ticket with a planned visit
     rest.as(carl).post(`/incidents/${incident.id}/resolve`, { resolution: "Repaired." }),
   );
   expect((await fetchStartPage(rita)).incidents).toBeUndefined();
+});
+
+it("a manager's start page doesn't read for each building, and an app that opens repeats no read", async () => {
+  const call = (actor, action, params = {}) =>
+    till.broker.call(action, params, { meta: { actor: { ...actor } } });
+  const buildingIds = [buildingId, ...Array.from({ length: 49 }, () => newId())];
+  const firm = {
+    ...(await till.broker.call("iam.getActor", { userId: manager.id })),
+    roles: buildingIds.map((id) => ({ role: "manager", buildingId: id })),
+  };
+  const rolf = await rest.newPerson(admin, "Rolf");
+  await rest.moveIn(rolf, manager, unitId);
+  const resident = await till.broker.call("iam.getActor", { userId: rolf.id });
+  await rest.settled();
+  const [start, overview, app] = await profileReads(world, [
+    () => call(firm, "stream.start"),
+    () => call(firm, "stream.overview", { buildingIds }),
+    () =>
+      Promise.all([
+        call(resident, "tickets.list"),
+        call(resident, "community.listPosts"),
+        call(resident, "search.query", { q: "drips" }),
+      ]),
+  ]);
+  const count = (reads, pattern) =>
+    reads.filter(({ collection, command }) =>
+      pattern.test(`${collection} ${JSON.stringify(command)}`),
+    ).length;
+  expect(count(start, /^(billing|residency|tickets)\./)).toBeLessThan(30);
+  expect(count(overview, /^(billing|tickets)\./)).toBeLessThan(30);
+  expect({
+    residencies: count(app, /^residency\.residencies /),
+    tickets: count(app, /^tickets\.(tickets|names|\$cmd)/),
+    posts: count(app, /^community\.(posts|people|comments) /),
+    wordForms: count(app, /^search\.vocabulary(?!.*"grams")/),
+  }).toEqual({ residencies: 1, tickets: 3, posts: 3, wordForms: 1 });
 });
 
 it("when a service is unavailable, the start page still loads and is marked as incomplete", async () => {

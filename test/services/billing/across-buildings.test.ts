@@ -5,6 +5,7 @@ import { buffer } from "node:stream/consumers";
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { toLocalDay } from "../../../services/billing/documents/basics/days.ts";
+import { billingSettings } from "../../../services/billing/documents/invoices/repository.ts";
 import { RUNS } from "../../../services/billing/sources/house-fees/repository.ts";
 import { payoutAccounts } from "../../../services/billing/sources/payouts/repository.ts";
 import { camt, IBAN } from "../../support/camt.ts";
@@ -221,4 +222,26 @@ it("the bill for a marketplace job shows the payee's bank account only while the
     ["ordered", undefined],
     ["open", payee],
   ]);
+});
+
+it("sums up several buildings at once as it sums up each of them, also in different time zones", async () => {
+  const [drafted, abroad] = [await openHouse("Dan Draft"), await openHouse("Ari Abroad")];
+  await drafted.asManager("billing.createRun", { id: drafted.planId, period: month });
+  await abroad.charge(700, "Ari Abroad");
+  await billingSettings(billing.db).updateOne(
+    { _id: abroad.id },
+    { $set: { "house.timeZone": "Pacific/Kiritimati" } },
+  );
+  const buildingIds = [oak.id, abroad.id, newId(), drafted.id, elm.id];
+  const { items } = await billing.call("billing.listOverviews", { buildingIds });
+  const overviews = [];
+  for (const buildingId of buildingIds)
+    overviews.push(await billing.call("billing.getOverview", { buildingId }));
+  expect(items).toEqual(overviews);
+  expect(items.map(({ draftRuns }) => draftRuns)).toEqual([0, 0, 0, 1, 0]);
+  expect(items.map(({ currencies }) => currencies.length)).toEqual([1, 1, 0, 0, 1]);
+  expect(items[3].uncharged).toMatchObject([{ planId: drafted.planId, period: month }]);
+  const { counts } = await billing.call("billing.countOpenTransfers", { buildingIds });
+  expect(counts).toEqual(items.map(({ openTransfers }) => openTransfers));
+  expect(counts).toContain(1);
 });

@@ -6,7 +6,7 @@ import { ticketCreated } from "../../support/services/events.ts";
 import { setUpService } from "../../support/services/service.ts";
 
 const search = await setUpService(schema, {
-  answers: { "residency.listResidencies": { items: [], nextCursor: null } },
+  answers: { "residency.pendingBuildings": { buildingIds: [] } },
 });
 
 async function indexTicket() {

@@ -36,8 +36,8 @@ it("the overview still shows room usage while tickets and billing are unavailabl
   const buildingId = newId();
   const rooms = [{ resourceId: newId(), name: "Sauna", bookings: 1, minutes: 60 }];
   for (const action of [
-    "billing.getOverview",
-    "tickets.totals",
+    "billing.listOverviews",
+    "tickets.countActive",
     "tickets.getActivity",
     "tickets.list",
   ])
@@ -47,5 +47,6 @@ it("the overview still shows room usage while tickets and billing are unavailabl
     buildingIds: [buildingId],
     timeZone: "UTC",
   });
+  expect(items[0]).toMatchObject({ money: null, tickets: null });
   expect(items[0].activity).toMatchObject({ tickets: null, overdue: null, rooms });
 });

@@ -96,3 +96,21 @@ export async function savePeriod(tx: Tx<"billing">, period: PeriodDoc): Promise<
   );
   await periods(tx).insertOne(period);
 }
+
+/** Returns the calendars of several buildings, in the order of `buildingIds`. */
+export async function readCalendars(
+  db: Db,
+  buildingIds: readonly string[],
+  settings: readonly SettingsDoc[],
+): Promise<(Calendar & { id: string })[]> {
+  const locks = await periodLocks(db)
+    .find({ _id: { $in: buildingIds.map((id) => `${id}/0`) } })
+    .toArray();
+  return buildingIds.map((id) => ({
+    id,
+    ...buildCalendar(
+      settings.find(({ _id }) => _id === id) ?? null,
+      locks.find(({ _id }) => _id === `${id}/0`) ?? null,
+    ),
+  }));
+}

@@ -130,11 +130,25 @@ export const DebtorSchema = Type.Object({
 export const reportSchemas = { Debtor: DebtorSchema };
 
 export const reportActions = {
+  // Only the `stream` service of 2.0.0 calls this action.
   getOverview: action({
     summary: "Sum up what a building has charged, received and is owed",
     access: "internal",
     params: { buildingId: Id },
     result: MoneyOverviewSchema,
+  }),
+  listOverviews: action({
+    summary: "Sum up what each of these buildings has charged, received and is owed",
+    access: "internal",
+    params: { buildingIds: Type.Array(Id, { minItems: 1, maxItems: 50 }) },
+    result: Type.Object({ items: Type.Array(MoneyOverviewSchema) }),
+  }),
+  countOpenTransfers: action({
+    summary:
+      "Count the bank transfers that wait for a decision in each of these buildings",
+    access: "internal",
+    params: { buildingIds: Type.Array(Id) },
+    result: Type.Object({ counts: Type.Array(Type.Integer()) }),
   }),
   listReceivables: action({
     summary:

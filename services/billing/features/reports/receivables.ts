@@ -13,6 +13,9 @@ import { AGES, type Receivable } from "./contract.ts";
 
 const DAYS_PER_AGE_BUCKET = 30;
 
+/** One building, or several in the same time zone. */
+type BuildingIds = string | { $in: string[] };
+
 export const ISSUED_NOT_VOID = {
   status: { $in: [...UNPAID_FILTER.status.$in, "paid"] },
 } satisfies Filter<InvoiceDoc>;
@@ -44,12 +47,13 @@ export const INVOICE_ROW = {
  */
 export async function aggregateDebts<R extends Document>(
   db: Db,
-  { buildingId, timezone }: { buildingId: string; timezone: string },
+  { buildingId, timezone }: { buildingId: BuildingIds; timezone: string },
   invoiceFields: Document,
   stages: Document[],
 ): Promise<R[]> {
   const charged = { $subtract: ["$amount", "$takenBack"] };
   const itemRow = {
+    buildingId: 1,
     accountId: 1,
     currency: 1,
     open: 1,
@@ -81,7 +85,7 @@ export async function aggregateDebts<R extends Document>(
  * @param firstMonth a month such as 2026-01
  */
 export function matchMonths(
-  buildingId: string,
+  buildingId: BuildingIds,
   firstMonth: string,
   count: number,
   zone: string,

@@ -1,14 +1,14 @@
 /** Finds the earnings that wait for a payout run. */
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
+import { countByBuilding } from "#shared/mongo/count-by-building";
 import { providerTransfers } from "../connected-accounts/repository.ts";
 import type { EarningDoc } from "./model.ts";
 import { earnings } from "./repository.ts";
 import { MAX_JOBS_PER_RUN } from "./schemas.ts";
 
-const buildDueFilter = (buildingId: string, now: Date, jobIds?: string[]) => ({
+const buildDueFilter = (now: Date, jobIds?: string[]) => ({
   ...(jobIds && { _id: { $in: jobIds } }),
-  buildingId,
   status: "payable" as const,
   dueAt: { $lte: now },
   dispute: { $ne: "opened" as const },
@@ -25,7 +25,7 @@ export async function loadDueEarnings(
   jobIds?: string[],
 ): Promise<EarningDoc[]> {
   const dueEarnings = await earnings(tx)
-    .find(buildDueFilter(buildingId, tx.now, jobIds))
+    .find({ buildingId, ...buildDueFilter(tx.now, jobIds) })
     .sort({ dueAt: 1 })
     .limit(MAX_JOBS_PER_RUN)
     .toArray();
@@ -38,22 +38,25 @@ export async function loadDueEarnings(
  * status `paid_out` and is not due.
  */
 export async function loadTransferFailures(
-  source: Db | Tx<"billing">,
+  tx: Tx<"billing">,
   buildingId: string,
 ): Promise<Map<string, string>> {
-  const failedTransfers = await providerTransfers(source)
+  const failedTransfers = await providerTransfers(tx)
     .find({ buildingId, status: "failed" })
     .sort({ _id: 1 })
     .toArray();
   return new Map(failedTransfers.map(({ jobId, failure }) => [jobId, failure ?? ""]));
 }
 
-/** Counts the jobs that are still unpaid after the payment provider has rejected their transfer. */
+/** Counts each building's jobs that are still unpaid after the payment provider has rejected their transfer. */
 export async function countFailedPayouts(
   db: Db,
-  buildingId: string,
+  buildingIds: string[],
   now: Date,
-): Promise<number> {
-  const jobIds = [...(await loadTransferFailures(db, buildingId)).keys()];
-  return earnings(db).countDocuments(buildDueFilter(buildingId, now, jobIds));
+): Promise<(buildingId: string) => number> {
+  const jobIds = await providerTransfers(db).distinct("jobId", {
+    buildingId: { $in: buildingIds },
+    status: "failed",
+  });
+  return countByBuilding(earnings(db), buildingIds, buildDueFilter(now, jobIds));
 }

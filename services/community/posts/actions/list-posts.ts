@@ -9,7 +9,8 @@ import { addCoverUrls } from "../../files/covers.ts";
 import { mayRead, type PostDoc } from "../../model.ts";
 import { SORT_KEY_PATTERN } from "../../notices/notices.ts";
 import { countReaders } from "../../notices/read-counts.ts";
-import { comments, loadPeopleById, loadViewer, posts } from "../../repository.ts";
+import type { PersonDoc } from "../../people/people.ts";
+import { comments, loadViewer, people, posts } from "../../repository.ts";
 import { buildFeedFilter } from "../../texts/audience.ts";
 import { viewPost, withoutSummary } from "../../views.ts";
 
@@ -54,16 +55,12 @@ export const listPosts = implement("community.listPosts", async (context) => {
     key: "place",
     form: SORT_KEY_PATTERN,
   });
-  const [people, commentCounts, readerCounts] = await Promise.all([
-    loadPeopleById(
-      db,
-      page.items.map((post) => post.authorId),
-    ),
-    countComments(db, page.items),
+  const [{ authors, commentCounts }, readerCounts] = await Promise.all([
+    loadAuthorsAndCommentCounts(db, page.items),
     countReaders(db, actor, page.items),
   ]);
   const items = page.items.map((post) => {
-    const view = viewPost(post, people, mayRead(post, actor), actor.locale);
+    const view = viewPost(post, authors, mayRead(post, actor), actor.locale);
     return belongsTo(actor, post.buildingId)
       ? {
           ...view,
@@ -78,20 +75,31 @@ export const listPosts = implement("community.listPosts", async (context) => {
   };
 });
 
-async function countComments(
-  db: Db,
-  postDocs: readonly PostDoc[],
-): Promise<Map<string, number>> {
+/** Reads both with one command, because every app loads the feed when it opens. */
+async function loadAuthorsAndCommentCounts(db: Db, postDocs: readonly PostDoc[]) {
+  const authorIds = postDocs.flatMap(({ authorId }) => authorId ?? []);
   const rows = await comments(db)
-    .aggregate<{ _id: string; count: number }>(
+    .aggregate<{ _id: string; count?: number; author?: PersonDoc }>(
       [
         {
           $match: { postId: { $in: postDocs.map(({ _id }) => _id) }, status: "visible" },
         },
         { $group: { _id: "$postId", count: { $sum: 1 } } },
+        {
+          $unionWith: {
+            coll: people.collectionName,
+            pipeline: [
+              { $match: { _id: { $in: authorIds } } },
+              { $project: { author: "$$ROOT" } },
+            ],
+          },
+        },
       ],
       { hint: { postId: 1, status: 1 } },
     )
     .toArray();
-  return new Map(rows.map(({ _id, count }) => [_id, count]));
+  return {
+    authors: new Map(rows.flatMap(({ _id, author }) => (author ? [[_id, author]] : []))),
+    commentCounts: new Map(rows.map(({ _id, count }) => [_id, count])),
+  };
 }

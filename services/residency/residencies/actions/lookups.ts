@@ -1,7 +1,9 @@
 /** Internal actions with which other services look up residents. */
 import { implement } from "#shared/domain/implement";
+import { countByBuilding } from "#shared/mongo/count-by-building";
+import { shareReads } from "#shared/mongo/share-reads";
 import { getConfirmedFirstDay, type ResidencyDoc } from "../../model.ts";
-import { buildings, residencies } from "../../repository.ts";
+import { buildings, PARTNER_REQUEST_FILTER, residencies } from "../../repository.ts";
 import { endOfDay } from "../stay.ts";
 
 /**
@@ -42,16 +44,50 @@ export const ownersOf = implement(
   },
 );
 
+/** Loads a user's verified and pending residencies, newest first. An app that opens asks for them several times at once. */
+const loadCurrentResidencies = shareReads(async (db, userIds: readonly string[]) => {
+  const docs = await residencies(db)
+    .find({ userId: { $in: userIds }, status: { $in: ["verified", "pending"] } })
+    .sort({ userId: 1, _id: -1 })
+    .toArray();
+  const docsByUser = Map.groupBy(docs, ({ userId }) => userId);
+  return userIds.map((userId) => docsByUser.get(userId) ?? []);
+});
+
+const isVerified = (doc: ResidencyDoc): doc is ResidencyDoc & { verifiedAt: Date } =>
+  doc.status === "verified";
+
+const MAX_PENDING_RESIDENCIES = 20;
+
+export const pendingBuildings = implement(
+  "residency.pendingBuildings",
+  async ({ params: { userId }, store: { db } }) => {
+    const claims = (await loadCurrentResidencies(db, userId))
+      .filter(({ status }) => status === "pending")
+      .slice(0, MAX_PENDING_RESIDENCIES);
+    return { buildingIds: [...new Set(claims.map(({ buildingId }) => buildingId))] };
+  },
+);
+
+export const countClaims = implement(
+  "residency.countClaims",
+  async ({ params: { buildingIds }, store: { db } }) => {
+    const [countPending, countPartners] = await Promise.all([
+      countByBuilding(residencies(db), buildingIds, { status: "pending" }),
+      countByBuilding(residencies(db), buildingIds, PARTNER_REQUEST_FILTER),
+    ]);
+    return { counts: buildingIds.map((id) => countPending(id) + countPartners(id)) };
+  },
+);
+
 /** A first day counts from its end, because the previous person may have been there for a part of it. */
 export const residentSince = implement(
   "residency.residentSince",
   async ({ params: { userIds }, store: { db } }) => {
-    const residencyDocs = await residencies(db)
-      .find<ResidencyDoc & { verifiedAt: Date }>({
-        userId: { $in: userIds },
-        status: "verified",
-      })
-      .toArray();
+    const docsByUser = await Promise.all(
+      [...new Set(userIds)].map((userId) => loadCurrentResidencies(db, userId)),
+    );
+    const residencyDocs = docsByUser.flat().filter(isVerified);
     const $in = residencyDocs.filter(getConfirmedFirstDay).map((doc) => doc.buildingId);
     const buildingDocs =
       $in.length > 0 ? await buildings(db).find({ _id: { $in } }).toArray() : [];

@@ -4,9 +4,13 @@ import { isManagerOf } from "#shared/actor";
 import { toLocalDate, toTimestamp } from "#shared/days";
 import { implement } from "#shared/domain/implement";
 import { createTolerantReader, type TolerantReader } from "#shared/domain/reader";
-import { BUILDING_CONCURRENCY } from "../../start/work.ts";
 
 const ACTIVITY_WEEKS = 8;
+/**
+ * The number of buildings whose activity is loaded at once. It keeps a manager of many buildings from using up the
+ * connections of other services.
+ */
+const BUILDING_CONCURRENCY = 5;
 
 async function loadActivity(
   { get: tryCall }: TolerantReader,
@@ -57,24 +61,21 @@ export const overview = implement(
     if (!buildingIds.every((id) => isManagerOf(actor, id)))
       throw new NotFoundError("The building");
     const reader = createTolerantReader(call);
-    const { get: tryCall } = reader;
-    const items = await pLimit(BUILDING_CONCURRENCY).map(
-      buildingIds,
-      async (buildingId) => {
-        const [money, totals, activity] = await Promise.all([
-          tryCall("billing.getOverview", { buildingId }),
-          tryCall("tickets.totals", { buildingId, status: ["open", "in_progress"] }),
-          zone && loadActivity(reader, buildingId, now, zone),
-        ]);
-        const tickets = totals && {
-          open: totals.total,
-          overdue: totals.overdue,
-          unassigned: totals.unassigned,
-          urgent: totals.byPriority.urgent ?? 0,
-        };
-        return { buildingId, money, tickets, ...(activity && { activity }) };
-      },
-    );
+    const [money, tickets, activities] = await Promise.all([
+      reader.list("billing.listOverviews", { buildingIds }),
+      reader.list("tickets.countActive", { buildingIds }),
+      zone
+        ? pLimit(BUILDING_CONCURRENCY).map(buildingIds, (id) =>
+            loadActivity(reader, id, now, zone),
+          )
+        : [],
+    ]);
+    const items = buildingIds.map((buildingId, index) => ({
+      buildingId,
+      money: money[index] ?? null,
+      tickets: tickets[index] ?? null,
+      ...(activities[index] && { activity: activities[index] }),
+    }));
     return { items };
   },
 );

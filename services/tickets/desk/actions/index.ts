@@ -1,4 +1,5 @@
 export * from "./assign-many.ts";
+export * from "./count-active.ts";
 export * from "./export-csv.ts";
 export { findByNumber } from "./find-by-number.ts";
 export * from "./get-activity.ts";

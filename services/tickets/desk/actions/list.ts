@@ -1,11 +1,16 @@
 import { mapPage } from "#backbone/contracts";
+import { matching, readTogether } from "#backbone/support";
 import { isStaffOf } from "#shared/actor";
 import { loadRetiredIds } from "#shared/directory/retired-buildings";
 import { implement } from "#shared/domain/implement";
 import { buildReporterFilter } from "../../former-reporter.ts";
-import { loadDuplicateJobs } from "../../merging/duplicate-jobs.ts";
+import {
+  buildDuplicateJobsFilter,
+  groupByMainTicket,
+} from "../../merging/duplicate-jobs.ts";
 import { loadDuplicates } from "../../merging/load-duplicates.ts";
-import { loadTicketNames } from "../../names.ts";
+import { buildTicketNamesQuery, loadTicketNames } from "../../names.ts";
+import { tickets } from "../../repository.ts";
 import { viewTicket } from "../../views.ts";
 import { addCovers } from "../covers.ts";
 import { pageOfTickets } from "../page.ts";
@@ -29,9 +34,13 @@ export const list = implement("tickets.list", async (context) => {
     limit,
     sort,
   });
-  const [names, duplicateJobs, retiredIds] = await Promise.all([
-    loadTicketNames(context, page.items),
-    loadDuplicateJobs(store.db, page.items),
+  const related = await readTogether(store, {
+    names: buildTicketNamesQuery(page.items),
+    duplicates: matching(tickets.collectionName, buildDuplicateJobsFilter(page.items)),
+  });
+  const duplicateJobs = groupByMainTicket(related.duplicates);
+  const [names, retiredIds] = await Promise.all([
+    loadTicketNames(context, page.items, [], related.names),
     params.own && page.items.some(({ reporterLeft }) => reporterLeft)
       ? loadRetiredIds(store.db)
       : undefined,

@@ -67,7 +67,7 @@ export const reads: Bench = {
     },
   ],
   limit:
-    "The requests need about twenty small commands to MongoDB. For the search, MongoDB also fetches and groups 500 hits. It sends only the twenty that are shown to the node in full.",
+    "The requests need 16 small commands to MongoDB, and background work adds about one. For the search, MongoDB also fetches and groups 500 hits. It sends only the twenty that are shown to the node in full.",
   open: (options) =>
     createTargetVariants(options, async (workload) => {
       const usage = await workload.installation.measureUsage(async () => {
