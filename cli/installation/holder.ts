@@ -25,8 +25,7 @@ const DATA_COMMAND_PATTERN =
 const PID_FILE = "supervisor.pid";
 /**
  * The file that identifies the process which uses the data directory, by its pid, the boot id and its start time. It
- * reveals if another process has since got the same pid. It is missing in a data directory of a release up to 1.1.0,
- * which has only the pid file.
+ * reveals if another process has since got the same pid.
  */
 const IDENTITY_FILE = "supervisor.id";
 

@@ -33,7 +33,7 @@ import {
 const SYSTEM_SCRIPT_PATH = "/usr/lib/rabbitmq/bin/rabbitmq-server";
 /**
  * The file that marks the unpacking as complete. It is written last, so that a half-unpacked folder is never used. It
- * lists the unpacked .deb files, but is empty if a release up to 1.1.0 wrote it.
+ * lists the unpacked .deb files.
  */
 const COMPLETION_MARKER = ".relocated";
 

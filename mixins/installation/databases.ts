@@ -11,7 +11,7 @@ import { OUTBOX } from "../outbox/row.ts";
 
 export const SERVICES = "services";
 
-/** The stored entry of one service. An entry that release 1.0.0 of the library stored has only the `_id`. */
+/** The stored entry of one service. */
 interface ServiceDoc {
   /** The service's name. */
   _id: string;

@@ -4,7 +4,7 @@
  */
 
 import { type Migration, upgradeDocuments } from "#backbone/support";
-import { mergeRoleStates, UPPER_CASE } from "#shared/mongo/lower-ids";
+import { mergeRoleStates, UPPER_CASE } from "#shared/migrations/lower-ids";
 import { type BlockDoc, buildBlockId } from "../messages/conversations.ts";
 import type { StoredRole } from "../people/people.ts";
 import { blocks, people } from "../repository.ts";

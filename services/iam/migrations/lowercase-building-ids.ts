@@ -1,5 +1,5 @@
 import { type Migration, upgradeDocuments } from "#backbone/support";
-import { UPPER_CASE } from "#shared/mongo/lower-ids";
+import { UPPER_CASE } from "#shared/migrations/lower-ids";
 import { isSameGrant, type UserDoc } from "../model.ts";
 import { users } from "../repository.ts";
 

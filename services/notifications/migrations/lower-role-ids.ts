@@ -1,5 +1,5 @@
 import { type Migration, upgradeDocuments } from "#backbone/support";
-import { mergeRoleStates, UPPER_CASE } from "#shared/mongo/lower-ids";
+import { mergeRoleStates, UPPER_CASE } from "#shared/migrations/lower-ids";
 import { type RoleDoc, roles } from "../directory/directory.ts";
 
 /**

@@ -14,15 +14,9 @@ export interface UnfinishedRestore {
   done: string[];
   /** The ids of the users who deleted their account after the backup was taken. */
   left: string[];
-  /**
-   * The invoice and ticket numbers that were issued before the restore. It is absent if release 1.0.0 started the
-   * restore.
-   */
+  /** The invoice and ticket numbers that were issued before the restore. */
   numbers?: IssuedNumbers;
-  /**
-   * The pauses of consumers and jobs that were in force before the restore. It is absent if a release before 1.5.0
-   * started the restore.
-   */
+  /** The pauses of consumers and jobs that were in force before the restore. */
   pauses?: PauseDoc[];
 }
 
@@ -36,10 +30,7 @@ export interface IssuedNumbers {
    * when the backup was taken. Their counters then include all numbers that were issued after the backup.
    */
   followBackup: boolean;
-  /**
-   * The time of the latest backup whose history those databases continue. It is absent if they continue none, and if a
-   * release before 1.9.0 started the restore.
-   */
+  /** The time of the latest backup whose history those databases continue. It is absent if they continue none. */
   followedBackupAt?: Date;
   /** The counters of invoice and ticket numbers, by the name of the service. */
   counters: Record<string, { _id: string; value: number }[]>;

@@ -1,7 +1,7 @@
 /** Tests values that an earlier release stored and that the current input validation would reject. */
 import { describe, expect, it } from "@jest/globals";
 import { createProductWorld, startProduct } from "#harness/product";
-import { mergeRoleStates } from "#shared/mongo/lower-ids";
+import { mergeRoleStates } from "#shared/migrations/lower-ids";
 import { newStaff } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
