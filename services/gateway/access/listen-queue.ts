@@ -25,10 +25,10 @@ export function watchListenQueue(server: Server, slowMs: number): () => boolean 
   server.on("connection", () => {
     if (++accepted % CONNECTIONS_PER_PROBE !== 0) return;
     const probe = { sentAt: performance.now(), acceptedBefore: accepted };
-    probes.add(probe);
     const { port, address } = server.address() as AddressInfo;
-    // The probe sends nothing, so the server closes it as soon as it has accepted it. A failed probe closes too.
-    connect(port, address)
+    // The probe sends nothing, so the server closes it as soon as it has accepted it. It counts only once it is in the
+    // queue, so that a firewall which drops it stops no writes.
+    connect(port, address, () => probes.add(probe))
       .on("error", () => {})
       .on("close", () => probes.delete(probe))
       .end()
