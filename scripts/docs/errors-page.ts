@@ -3,7 +3,7 @@
  * kept. A new error gets its message as its description, which you should then improve by hand.
  */
 import { readdirSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 
 export interface DeclaredError {
@@ -11,7 +11,7 @@ export interface DeclaredError {
   /** The HTTP status. It is missing for errors that are never returned to a client. */
   status?: number | undefined;
   sentence?: unknown;
-  /** The name of the folder whose errors.ts declares the error, such as `booking`. */
+  /** The folder whose errors.ts declares the error, such as `services/booking`. */
   owner: string;
 }
 
@@ -22,7 +22,7 @@ export interface DeclaredError {
 const INTERNAL_ERROR: DeclaredError = {
   code: "INTERNAL_ERROR",
   status: 500,
-  owner: "gateway",
+  owner: "services/gateway",
 };
 
 const isDeclared = (value: unknown): value is DeclaredError =>
@@ -39,7 +39,7 @@ export async function loadDeclaredErrors(): Promise<DeclaredError[]> {
   const seen = new Set<DeclaredError>();
   const errorsByFile = files.map(async (file) => {
     const exported: unknown[] = Object.values(await import(file));
-    const owner = basename(dirname(file));
+    const owner = relative(ROOT, dirname(file));
     return exported
       .filter(isDeclared)
       .filter((error) => !seen.has(error) && seen.add(error))
@@ -76,7 +76,7 @@ export function updateErrorsPage(page: string, errors: readonly DeclaredError[])
         lines.length - 1,
         0,
         "",
-        `## ${capitalize(error.owner)}`,
+        `## ${capitalize(basename(error.owner))}`,
         "",
         ...TABLE_HEADER,
         renderRow(error),
@@ -85,8 +85,7 @@ export function updateErrorsPage(page: string, errors: readonly DeclaredError[])
   return lines.join("\n");
 }
 
-const capitalize = (owner: string): string =>
-  owner.charAt(0).toUpperCase() + owner.slice(1);
+const capitalize = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 const formatStatus = ({ status }: DeclaredError): string =>
   status === undefined ? "" : `${status} `;
 const renderRow = (error: DeclaredError): string =>

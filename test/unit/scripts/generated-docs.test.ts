@@ -76,6 +76,12 @@ describe("docs/developers/errors.md", () => {
     );
   });
 
+  it("the generator keeps folders of the same name apart", async () => {
+    const errors = await loadDeclaredErrors();
+    const ownerOf = (code) => errors.find((error) => error.code === code).owner;
+    expect(ownerOf("SCHEDULE_BUSY")).not.toBe(ownerOf("JOB_STEP_ILLEGAL"));
+  });
+
   it("gives a remedy for every error code", () =>
     expect(
       read("docs/developers/errors.md")
@@ -98,7 +104,7 @@ describe("docs/developers/errors.md", () => {
 
   it("the generator keeps hand-written text, and updates the error codes and their statuses", () => {
     const page = "## Bikes\n\n| FLAT | 400 | no air | pump |\n| GONE | 404 | | |\n";
-    const owner = "bikes";
+    const owner = "services/bikes";
     const rusty = {
       code: "RUSTY",
       status: 409,
@@ -107,7 +113,7 @@ describe("docs/developers/errors.md", () => {
     };
     const lost = {
       code: "KEY_LOST",
-      owner: "locks",
+      owner: "services/bikes/locks",
       sentence: (at: Date) => at.toISOString(),
     };
     expect(
