@@ -61,7 +61,6 @@ function renderIndex(contracts: Contracts): string {
       rows,
     ),
     SHARED_RULES,
-    REPL_SECTION,
     "",
   ].join("\n\n");
 }
@@ -74,26 +73,17 @@ const SHARED_RULES = `These rules hold for every domain, here with \`tickets\` a
 - The events' full schemas are in \`test/released/events\`. A running gateway also serves them at \`/api/v1/asyncapi.json?service=tickets\`.
 - A diagram shows the statuses that one type of object can have. An arrow is an allowed change of status.`;
 
-const REPL_SECTION = `## Calling an action
-
-In the REPL (\`npm run repl\`), \`actions\` lists all actions, and \`call\` calls one. Its first argument holds the parameters, which the domain's \`contract.ts\` declares.
-If the action checks permissions, add the calling user as a second argument. This example lists the open tickets as an administrator:
-
-\`\`\`
-residents $ call tickets.list '{"status":["open"]}' '{"actor":{"userId":"01932b6e-7c00-7000-8000-000000000001","sessionId":"repl","roles":[{"role":"admin","buildingId":null}],"memberships":[]}}'
-\`\`\``;
-
 function renderDomainPage(contract: Contract, contracts: Contracts): string {
   const { service, summary } = contract;
   return [
     GENERATED_NOTICE,
     `# ${service}`,
     summary,
+    ...renderRoutesLink(contract),
     ...renderSection("Folders", renderFolders(contract)),
     ...renderSection("States", renderStates(contract)),
     ...renderSection("Published events", renderPublishedEvents(contract, contracts)),
     ...renderSection("Consumed events", renderConsumedEvents(contract, contracts)),
-    ...renderSection("REST routes", renderRoutes(contract)),
     "",
   ].join("\n\n");
 }
@@ -173,7 +163,7 @@ function renderConsumedEvents(
   return `${renderTable(["Published by", "Events"], rows)}${patternNote}${unpublishedNote}`;
 }
 
-const renderRoutes = (contract: Contract): string =>
+const renderRoutesLink = (contract: Contract): string[] =>
   buildRoutes([contract]).length === 0
-    ? ""
-    : `The [API reference](../../developers/api.md#${contract.service}) lists this service's routes, and the action that each one calls.`;
+    ? []
+    : [`See [its routes](../../developers/api.md#${contract.service}).`];

@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { compileCheck } from "#backbone/contracts";
 import { mainQueueName } from "#backbone/operations";
 import { ROOT } from "#harness/root";
 import { buildMetricOptions } from "#shared/metrics/app-metrics";
@@ -174,14 +173,6 @@ describe("docs/contributors/domains", () => {
     );
     for (const [name, text] of pages)
       expect([name, read(`docs/contributors/domains/${name}`)]).toEqual([name, text]);
-  });
-
-  it("the sample call names an existing action, and has valid parameters", () => {
-    const [, service, action, params] = /call (\w+)\.(\w+) '(.+?)'/.exec(
-      pages.get("README.md"),
-    );
-    const { actions } = contracts.find((contract) => contract.service === service);
-    expect(compileCheck(actions[action].params)(JSON.parse(params))).toEqual([]);
   });
 
   it("a state diagram shows the initial states, all transitions and the final states", () => {
