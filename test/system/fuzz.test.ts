@@ -113,7 +113,7 @@ const product = await setUp(async (defer) => {
 });
 
 describe("fuzzing the product", () => {
-  it("accepts a registration at its size limits, and rejects a password beyond its limit", async () => {
+  it("accepts a registration at its size limits, and rejects a name beyond its limit", async () => {
     // This test opens its own product, because each kind of fuzz run registers the same users.
     const freshProduct = await openProduct();
     const costs = await fuzzLimits({
@@ -126,7 +126,7 @@ describe("fuzzing the product", () => {
         .filter(({ description: what }) => what.includes(words))
         .map(({ status }) => status);
     expect(Math.min(...listStatuses("at its limits"))).toBeLessThan(300);
-    expect(listStatuses("password past its limit")).toEqual([422]);
+    expect(listStatuses("displayName past its limit")).toEqual([422]);
     expect(costs.filter(({ status }) => status >= 500)).toEqual([]);
   });
 
