@@ -27,10 +27,7 @@ import { remindersJob } from "./features/reminders/send.ts";
 import { reviseAccount } from "./features/revisions/job.ts";
 import { completePostings } from "./migrations/complete-postings.ts";
 import { completeReminderFees } from "./migrations/complete-reminder-fees.ts";
-import {
-  mergeReminderTimers,
-  postponeOverdueTimers,
-} from "./migrations/convert-timers.ts";
+import { mergeReminderTimers } from "./migrations/convert-timers.ts";
 import { dropStaleHistories } from "./migrations/drop-stale-histories.ts";
 import {
   holdDisputedBills,
@@ -109,7 +106,6 @@ export default domain(billing, {
     noteOverpaidBills,
     scheduleDisputeCheck,
     mergeReminderTimers,
-    postponeOverdueTimers,
     completeReminderFees,
     nameTransferFormats,
     dropStaleHistories,

@@ -1,11 +1,8 @@
-/** A migration for the waiting jobs that were scheduled before release 1.0.0. */
+/** A migration for the waiting reminder timers that were scheduled before release 1.0.0. */
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
 import type { DomainMigration } from "#shared/domain/parts";
-import { buildOverdueJob } from "../books/issuing/overdue.ts";
-import { endOfDayAfter } from "../documents/basics/days.ts";
 import { REMINDERS_DUE } from "../documents/invoices/reminder-timer.ts";
-import { billingSettings, invoices } from "../documents/invoices/repository.ts";
 
 const KIND = "invoice-reminders";
 
@@ -33,29 +30,3 @@ export const mergeReminderTimers: DomainMigration<"billing"> = (db, logger, stor
       }),
     logger,
   );
-
-/**
- * Moves the timers of invoices that are due at a time during the day to the end of that day, so that no invoice becomes
- * overdue on its due day. The invoices don't change.
- */
-export const postponeOverdueTimers: DomainMigration<"billing"> = async (db, _, store) => {
-  const dueTimes = invoices(db).aggregate<{ _id: string; times: Date[] }>(
-    [
-      {
-        $match: { status: { $in: ["issued", "partly_paid"] }, dueAt: { $type: "date" } },
-      },
-      { $group: { _id: "$buildingId", times: { $addToSet: "$dueAt" } } },
-    ],
-    WITHOUT_DEADLINE,
-  );
-  for await (const { _id, times } of dueTimes) {
-    const settings = await billingSettings(db).findOne({ _id });
-    for (const time of times) {
-      const dueAt = endOfDayAfter(time, 0, settings?.house.timeZone ?? "UTC");
-      if (dueAt > time)
-        await store.inTransaction((tx) =>
-          tx.reschedule({ ...buildOverdueJob(_id, time), dueAt }),
-        );
-    }
-  }
-};

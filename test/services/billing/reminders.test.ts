@@ -4,10 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { addDays, toLocalDay } from "../../../services/billing/documents/basics/days.ts";
 import { completeReminderFees } from "../../../services/billing/migrations/complete-reminder-fees.ts";
-import {
-  mergeReminderTimers,
-  postponeOverdueTimers,
-} from "../../../services/billing/migrations/convert-timers.ts";
+import { mergeReminderTimers } from "../../../services/billing/migrations/convert-timers.ts";
 import { textOfPdf } from "../../support/documents.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
 import { setUpBilling } from "../../support/services/billing.ts";
@@ -224,7 +221,7 @@ describe("automatic reminders", () => {
   });
 });
 
-it("an invoice that an earlier release made due at noon becomes overdue only at the end of that day", async () => {
+it("an invoice that is due at noon, as after a change of the time zone, becomes overdue only at the end of that day", async () => {
   const { id: buildingId, asManager, invoice, end } = await openWithInvoice();
   await end();
   const { id, dueAt } = invoice;
@@ -235,9 +232,11 @@ it("an invoice that an earlier release made due at noon becomes overdue only at 
   await jobs.deleteMany({ "data.buildingId": buildingId });
   const key = `${buildingId}/${noon.getTime()}`;
   await schedule({ kind: "invoices-due", key, data: { buildingId }, dueAt: noon });
-  await billing.upgrade(postponeOverdueTimers);
   await advanceDays((noon - billing.clock()) / DAY_MS + 0.1);
-  expect((await asManager("billing.getInvoice", { id })).status).toBe("issued");
+  expect(await asManager("billing.getInvoice", { id })).toMatchObject({
+    status: "issued",
+    dueAt,
+  });
   await advanceDays(0.5);
   expect((await asManager("billing.getInvoice", { id })).status).toBe("overdue");
 });

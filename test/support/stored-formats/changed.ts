@@ -56,13 +56,6 @@ export const CHANGED: readonly AllowedChange[] = [
     reason: "A job withdraws the tradesperson's notifications of posts.",
   },
   {
-    format: 2,
-    route: /^\/ops\/jobs$/,
-    field: /^items\[\]\.nextAt$/,
-    was: /^2080-01-23T09:00:27/,
-    reason: "An invoice's timer moves to the end of its due day.",
-  },
-  {
     route: /^\/(notifications|users\/me\/export)$/,
     field: /(items|notifications)\[\]\.(title|body)$/,
     is: /^(?!undefined$|null$)\S/,
