@@ -1,12 +1,25 @@
 /** Calculates with days, such as `2026-01-31`, and with local times in a time zone. */
 import { DAY_MS } from "#backbone/basics";
 
+const zonesByAbbreviation = new Map<string, string>();
+
+/** Release 1.0.0 stored abbreviations such as `PST`, which Intl knows, but Temporal rejects. */
+const toZoneId = (timeZone: string): string =>
+  timeZone.length === 3 && timeZone !== "UTC"
+    ? zonesByAbbreviation.getOrInsertComputed(
+        timeZone,
+        () => new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone,
+      )
+    : timeZone;
+
 /** @param time a date, or milliseconds since the epoch */
 export const toLocalTime = (
   time: Date | number,
   timeZone: string,
 ): Temporal.ZonedDateTime =>
-  Temporal.Instant.fromEpochMilliseconds(Number(time)).toZonedDateTimeISO(timeZone);
+  Temporal.Instant.fromEpochMilliseconds(Number(time)).toZonedDateTimeISO(
+    toZoneId(timeZone),
+  );
 
 export const toLocalDate = (time: Date | number, timeZone: string): Temporal.PlainDate =>
   toLocalTime(time, timeZone).toPlainDate();
@@ -33,7 +46,8 @@ export function toTimestamp(
 ): number {
   const date = typeof day === "string" ? Temporal.PlainDate.from(day) : day;
   if (time === "24:00") return toTimestamp(date.add({ days: 1 }), timeZone);
-  return date.toZonedDateTime({ timeZone, plainTime: time }).epochMilliseconds;
+  return date.toZonedDateTime({ timeZone: toZoneId(timeZone), plainTime: time })
+    .epochMilliseconds;
 }
 
 export const hasOffset = (text: string): boolean =>
@@ -49,8 +63,8 @@ export function parseLocalTime(
 ): Temporal.ZonedDateTime | undefined {
   try {
     return hasOffset(text)
-      ? Temporal.Instant.from(text).toZonedDateTimeISO(timeZone)
-      : Temporal.PlainDateTime.from(text).toZonedDateTime(timeZone);
+      ? Temporal.Instant.from(text).toZonedDateTimeISO(toZoneId(timeZone))
+      : Temporal.PlainDateTime.from(text).toZonedDateTime(toZoneId(timeZone));
   } catch {
     return undefined;
   }

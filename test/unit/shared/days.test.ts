@@ -1,6 +1,12 @@
 /** Tests days and local times where they are hard: at clock changes, at the ends of months, and with invalid input. */
 import { expect, it } from "@jest/globals";
-import { addDays, isValidDay, parseLocalTime, toTimestamp } from "#shared/days";
+import {
+  addDays,
+  isValidDay,
+  parseLocalTime,
+  toLocalDay,
+  toTimestamp,
+} from "#shared/days";
 import { endOfDayAfter } from "../../../services/billing/documents/basics/days.ts";
 import { computeQuotaWeek } from "../../../services/booking/model.ts";
 import { shiftToZone } from "../../../services/booking/resources/time-zone.ts";
@@ -82,3 +88,12 @@ it.each([
     expect(formatTime("closed", "Europe/Berlin")).toBe("closed");
   },
 );
+
+it("calculates with an abbreviation that release 1.0.0 stored as a time zone", () => {
+  const midnight = Date.parse("2027-01-09T08:00Z");
+  expect(toTimestamp("2027-01-09", "PST")).toBe(midnight);
+  expect(toLocalDay(midnight - 1, "PST")).toBe("2027-01-08");
+  for (const text of ["2027-01-09", "2027-01-09T08:00Z"])
+    expect(parseLocalTime(text, "PST")?.epochMilliseconds).toBe(midnight);
+  expect(parseLocalTime("2027-01-09", "XYZ")).toBeUndefined();
+});
