@@ -16,7 +16,8 @@ export async function migrateLibraryData(db: Db): Promise<void> {
     moveFailedJobs(db),
     // Release 1.0.0 stored no reason. If a handler's condition rejected the event, it does so again.
     libraryCollection(db, INBOX).updateMany(
-      { result: "ignored", reason: null },
+      // The application may have its own documents in this collection, which have no `consumer`.
+      { result: "ignored", reason: null, consumer: { $exists: true } },
       { $set: { reason: "no handler" } },
     ),
   ]);

@@ -215,8 +215,10 @@ describe("collisions with an application's own collections", () => {
     const inbox = db("earlier").collection("inbox");
     await db("earlier").createCollection("dead_letter_audit");
     await inbox.createIndex({ at: 1 }, { expireAfterSeconds: 86_400 });
-    await inbox.insertOne({ pupil: "Ida", at: new Date() });
+    const ownDocument = { pupil: "Ida", result: "ignored", at: new Date() };
+    await inbox.insertOne(ownDocument);
     await startIn("earlier");
+    expect(await inbox.findOne({ pupil: "Ida" })).toEqual(ownDocument);
     expect(
       (await inbox.indexes()).filter((index) => index.expireAfterSeconds),
     ).toMatchObject([{ partialFilterExpression: { consumer: { $exists: true } } }]);
