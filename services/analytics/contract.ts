@@ -173,6 +173,7 @@ export const analytics = defineContract({
         shortId: Type.Optional(
           Type.String({
             pattern: "^[0-9a-f]{8}$",
+            errorMessage: "must be the last eight characters of an id, in lower case",
             description:
               "Only events whose own id, request, object, actor or building ends in these characters. It searches the newest 100,000 events.",
           }),
