@@ -23,6 +23,7 @@ import {
   getClientIp,
   parseIdempotencyKey,
   parseIfMatch,
+  parseReplayOnly,
   parseTraceparent,
 } from "./requests/request.ts";
 import { answerOptions } from "./responses/headers.ts";
@@ -193,7 +194,7 @@ const createAuthenticators = ({ $ctx }: ApiRequest): Authenticators => ({
 
 /**
  * Builds the metadata for the action call from the caller and the request's headers.
- * @throws InvalidInputError if `If-Match` or `Idempotency-Key` is invalid
+ * @throws InvalidInputError if `If-Match`, `Idempotency-Key` or `Idempotency-Replay` is invalid
  */
 function buildCallMeta(
   req: ApiRequest,
@@ -216,7 +217,7 @@ function buildCallMeta(
     ...(ifMatch !== undefined && { ifMatch }),
     ...(route.download && getRange(req)),
     ...(key !== undefined && { [keyName]: { action: route.action, key } }),
-    ...(req.headers["idempotency-replay"] === "only" && { isReplayOnly: "asked" }),
+    ...(parseReplayOnly(req.headers, key) && { isReplayOnly: "asked" }),
   };
 }
 

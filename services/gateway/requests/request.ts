@@ -70,6 +70,21 @@ export function parseIdempotencyKey(headers: IncomingHttpHeaders): string | unde
 }
 
 /**
+ * Returns whether the client only asks for the stored response of `key`.
+ * @throws InvalidInputError if the header has another value or no key applies, because the request would be executed
+ */
+export function parseReplayOnly(headers: IncomingHttpHeaders, key?: string): boolean {
+  const header = headers["idempotency-replay"];
+  if (header === undefined) return false;
+  if (header === "only" && key !== undefined) return true;
+  const message =
+    'must be "only", and needs an Idempotency-Key on a route that takes one';
+  throw new InvalidInputError(`Idempotency-Replay ${message}.`, {
+    errors: [{ path: "Idempotency-Replay", message }],
+  });
+}
+
+/**
  * Returns the bearer token, or undefined if there is no `Authorization` header.
  * @throws UnauthenticatedError if the header is not of the form `Bearer <token>`
  */

@@ -53,6 +53,17 @@ describe("POST with an Idempotency-Key", () => {
       status: 409,
       code: "CONFLICT",
     });
+    expect((await send({ "idempotency-replay": "true" })).status).toBe(422);
+    const withoutKey = await fetch(`${rest.url}/api/v1/tickets`, {
+      method: "POST",
+      headers: {
+        authorization: `Bearer ${resident.token}`,
+        "content-type": "application/json",
+        "idempotency-replay": "only",
+      },
+      body: JSON.stringify(ticket("Looked up")),
+    });
+    expect(withoutKey.status).toBe(422);
     const first = await send();
     expect(first.headers.has("idempotency-replayed")).toBe(false);
     expect(await (await lookUp()).json()).toEqual(await first.json());
