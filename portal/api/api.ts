@@ -96,8 +96,13 @@ const TIME_LIMIT_MS = 30_000;
 const FILE_WORK_MS = 120_000;
 /** The speed of a very weak mobile connection. */
 const SLOWEST_BYTES_PER_MS = 10;
+/** A local language model may take minutes. */
+const MODEL_LIMIT_MS = 5 * 60_000;
+/** The size of a download is unknown, so it gets enough time for several megabytes on a very weak connection. */
+const DOWNLOAD_LIMIT_MS = 10 * 60_000;
 
-function getTimeLimit({ file, input }: Write): number {
+function getTimeLimit({ path, file, input }: Write): number {
+  if (path.startsWith("/ai/")) return MODEL_LIMIT_MS;
   const bytes = file?.size ?? JSON.stringify(input).length;
   const workMs = file && !file.type.startsWith("image/") ? FILE_WORK_MS : 0;
   return TIME_LIMIT_MS + workMs + Math.ceil(bytes / SLOWEST_BYTES_PER_MS);
@@ -125,9 +130,8 @@ async function send(
   };
   async function start(token: string | undefined): Promise<HttpResult> {
     const wasOnline = navigator.onLine;
-    // The size of a download is unknown, and a local language model may take minutes.
-    const hasLimit = parseAs === "json" && !path.startsWith("/ai/");
-    const signal = hasLimit ? AbortSignal.timeout(getTimeLimit(write)) : null;
+    const limitMs = parseAs === "blob" ? DOWNLOAD_LIMIT_MS : getTimeLimit(write);
+    const signal = AbortSignal.timeout(limitMs);
     return request(method, `/api/v1${path}`, {
       params,
       parseAs,
@@ -135,7 +139,7 @@ async function send(
       headers: { ...headers, ...(token && { Authorization: `Bearer ${token}` }) },
       body: file ? toFormData(file) : body,
     }).catch(() => {
-      const error = new ApiError(0, signal?.aborted && { code: TIMED_OUT });
+      const error = new ApiError(0, signal.aborted && { code: TIMED_OUT });
       return wasOnline ? Promise.reject(error) : throwUnsent(error);
     });
   }
