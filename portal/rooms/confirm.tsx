@@ -33,10 +33,25 @@ const toTimeRange = (slots: Slot[]): { from: string; to: string } => ({
   to: slots.at(-1)?.to ?? "",
 });
 
-export function ConfirmBooking(
-  props: SlotSelection & { bookerState: BookerState; onBooked?: () => void },
-): VNode {
-  const { room, slots, bookerState, onBooked } = props;
+/** Returns whether a booking overlaps the time, or is too close to it. */
+function isInTheWay(booking: Booking, { room, slots }: SlotSelection): boolean {
+  const { from, to } = toTimeRange(slots);
+  const gapMs = Math.max(
+    Date.parse(booking.from) - Date.parse(to),
+    Date.parse(from) - Date.parse(booking.to),
+  );
+  return gapMs < (room.bufferBeforeMinutes + room.bufferAfterMinutes) * 60_000;
+}
+
+interface Props extends SlotSelection {
+  /** The room's bookings on that day, as far as the user may see them. */
+  bookings: Booking[];
+  bookerState: BookerState;
+  onBooked?: () => void;
+}
+
+export function ConfirmBooking(props: Props): VNode {
+  const { room, slots, bookings, bookerState, onBooked } = props;
   const { route } = useLocation();
   const { me } = usePerson();
   const { id, buildingId } = room;
@@ -52,6 +67,12 @@ export function ConfirmBooking(
   const [count, setCount] = useState(1);
   const seriesDates = dates.slice(0, count);
   const selectionKey = [times.from, times.to, userId, needsWaitingList, count].join();
+  // After a lost response, the booking that is in the way is often the user's first attempt.
+  const explanations = bookings.some(
+    (booking) => booking.userId === userId && isInTheWay(booking, props),
+  )
+    ? { ...explain, SLOT_TAKEN: t.alreadyBooked({ isOwn }) }
+    : explain;
   async function book(): Promise<void> {
     const booking = await api.post("/bookings", {
       body: { resourceId: id, ...times, userId },
@@ -97,7 +118,7 @@ export function ConfirmBooking(
         <ActionButton
           key={selectionKey}
           kind="primary"
-          explain={explain}
+          explain={explanations}
           onClick={needsWaitingList ? joinWaitingList : book}
         >
           {needsWaitingList ? t.wait : t.book}

@@ -197,7 +197,12 @@ function SlotPicker({
           ) : movedBooking ? (
             <ConfirmMove room={room} slots={selectedSlots} booking={movedBooking} />
           ) : (
-            <ConfirmBooking {...props} slots={selectedSlots} bookerState={bookerState} />
+            <ConfirmBooking
+              {...props}
+              bookings={bookings}
+              slots={selectedSlots}
+              bookerState={bookerState}
+            />
           )}
         </div>
       )}
