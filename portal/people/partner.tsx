@@ -1,8 +1,10 @@
 /** A resident's request to add somebody who lives with them, as the resident and the manager see it. */
 import type { VNode } from "preact";
+import { useEffect } from "preact/hooks";
 import { api, type Residency } from "../api/api.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
+import { endDraft } from "../ui/drafts.ts";
 import { Field } from "../ui/fields.tsx";
 import { Card, Row, Rows } from "../ui/page.tsx";
 import { showToast } from "../ui/toast.tsx";
@@ -19,12 +21,15 @@ export function PartnerRequest({
   isManager: boolean;
 }): VNode | null {
   const path = { id };
+  const draft = `partner/${id}`;
+  // The request replaces its dialog, also if the response was lost.
+  useEffect(() => void (partnerRequest && endDraft(draft)), [partnerRequest, draft]);
   if (!partnerRequest)
     return !isManager && (status === "verified" || status === "upcoming") ? (
       <DialogButton
         title={t.askForPartner}
         submit={common.send}
-        draft={`partner/${id}`}
+        draft={draft}
         explain={{ ...explain, CONTACT_EXISTS: t.partnerListed }}
         onSubmit={({ text }) =>
           api.post("/residencies/{id}/partner-request", {

@@ -2,7 +2,7 @@
  * Stores drafts: what the user has typed into a form but not sent. A draft stays in its tab through a reload, a lost
  * connection and a new login.
  */
-import { dropAllSubmissions } from "../api/submissions.ts";
+import { dropAllSubmissions, openSubmission, setSteps } from "../api/submissions.ts";
 import { dropAllFiles, dropDraftFiles } from "./draft-files.ts";
 import type { Edits } from "./edits.ts";
 
@@ -39,6 +39,12 @@ export function dropDraft(name: string): void {
   dropDraftFiles(name);
 }
 
+/** Drops a draft whose record turns out to exist, and ends its submission, so that the next one has a new key. */
+export function endDraft(name: string): void {
+  dropDraft(name);
+  setSteps(openSubmission(name), []);
+}
+
 export function dropAllDrafts(): void {
   dropAllSubmissions();
   sessionStorage.clear();
@@ -51,6 +57,8 @@ export function dropAllDrafts(): void {
  */
 export function setDraftOwner(userId: string): void {
   const owner = sessionStorage.getItem(PREFIX);
-  if (owner !== null && owner !== userId) dropAllDrafts();
+  // A request that was on its way during a logout has stored its submission again.
+  if (owner === null) dropAllSubmissions();
+  else if (owner !== userId) dropAllDrafts();
   sessionStorage.setItem(PREFIX, userId);
 }
