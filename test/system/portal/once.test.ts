@@ -10,16 +10,18 @@ import { button, link, sees } from "../../support/fixtures/portal-steps.ts";
 import { newStaff } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const { rest, market, admin, buildingId, manager, olga, bob, pat, listing } =
+const { rest, market, till, admin, buildingId, manager, olga, bob, pat, listing, time } =
   await setUpMarketplace(allServices);
 const { logIn } = await setUp((defer) => openBrowser(defer, rest.url));
 
+const inDays = (days: number): string =>
+  new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
 const building = `/buildings/${buildingId}`;
 const create = async (person, path, body) =>
   (await market.ok(201, rest.as(person).post(path, body))).id;
 const list = async (person, path) =>
   (await market.ok(200, rest.as(person).get(path))).items;
-const [{ unitId }] = await list(olga, "/residencies");
+const [{ unitId, id: residencyId }] = await list(olga, "/residencies");
 const newTicket = () =>
   create(olga, "/tickets", {
     unitId,
@@ -44,16 +46,60 @@ const roomId = await create(manager, `${building}/resources`, {
   unit: "hour",
   openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "08:00", to: "20:00" }],
 });
-const billing = { ownerName: "Lime", country: "DE", currency: "EUR" };
+const billing = {
+  ownerName: "Lime",
+  country: "DE",
+  currency: "EUR",
+  iban: "DE02120300000000202051",
+};
 await market.ok(200, rest.as(manager).patch(`${building}/billing`, billing));
 const payer = { name: "Bakery", address: "1 Elm Street" };
 const accountId = await create(manager, `${building}/payer-accounts`, payer);
+const post = (person, path, body?) => market.ok(200, rest.as(person).post(path, body));
+async function newInvoice(to: object): Promise<string> {
+  const lines = [{ text: "Key", unitPrice: 50_000 }];
+  const id = await create(manager, "/invoices", { buildingId, lines, ...to });
+  return (await post(manager, `/invoices/${id}/issue`)).id;
+}
+const newAccount = (name: string) =>
+  create(manager, `${building}/payer-accounts`, { ...payer, name });
+const invoiceId = await newInvoice({ accountId: await newAccount("Butcher") });
+const paidInvoiceId = await newInvoice({ payerId: olga.id });
+await post(olga, `/invoices/${paidInvoiceId}/pay`);
+const paymentId = await till.payFor(olga, paidInvoiceId);
+const creditorId = await newAccount("Florist");
+await create(manager, `/payer-accounts/${creditorId}/receipts`, {
+  amount: 50_000,
+  currency: "EUR",
+  way: "cash",
+  day: inDays(-1),
+});
+const job = await market.booked(olga, pat, listing, time());
+await market.completed(olga, pat, job.id);
+const offeredQuote = await market.offered(olga, pat, listing, time());
+await post(manager, `${building}/import`, {
+  rows: [{ unit: "B1", name: "Ann Oak", relation: "owner" }],
+});
+await rest.settled();
+const planId = await create(manager, `${building}/charge-plans`, {
+  name: "Fee",
+  basis: "unit",
+  amount: 10_000,
+  interval: "month",
+  from: `${inDays(0).slice(0, 7)}-01`,
+});
+const { id: documentId } = await market.ok(
+  201,
+  rest
+    .as(manager)
+    .call("POST", `${building}/documents?title=Rules&kind=other&name=a.png`, PNG),
+);
 await newStaff(rest, admin, "Carl", buildingId);
 await rest.settled();
 
 /**
- * Each form's user, its address, the end of its route, the field that is edited, and the button that opens it. Required
- * fields are filled in by their types.
+ * Each form's user, its address, the end of its route, the field that is edited, the button that opens it, and the
+ * values that some other fields need. The remaining required fields are filled in by their types.
  */
 // biome-ignore format: one line for each form
 const FORMS = {
@@ -75,19 +121,47 @@ const FORMS = {
   "fee plan": [manager, "/money/fees", "/charge-plans", "name", "Add a plan"],
   invoice: [manager, `/money/invoices/new?payer=${accountId}`, "/invoices", "text1"],
   payment: [manager, `/money/payers/${accountId}`, "/receipts", "amount", "Record a payment"],
+  "payment of an invoice": [manager, `/invoices/${invoiceId}`, "/receipts", "amount", "Record a payment"],
+  "credit note": [manager, `/invoices/${invoiceId}`, "/credit-notes", "amount", "Issue a credit note"],
+  "write-off": [manager, `/invoices/${invoiceId}`, "/write-offs", "amount", "Write off"],
+  repayment: [manager, `/money/payers/${creditorId}`, "/repayments", "amount", "Pay back credit"],
+  "opening balance": [manager, `/money/payers/${accountId}`, "/opening-balance", "amount", "Enter an opening balance"],
+  refund: [manager, `/payments/${paymentId}`, "/refunds", "amount", "Refund", { reason: "goodwill" }],
+  "document's version": [manager, `/documents/${documentId}`, "/revisions", "file", "Upload a new version"],
+  "report of a post": [olga, `/posts/${postId}`, "/flags", "note", "Report"],
+  tradesperson: [manager, "/providers", "/staff-invitations", "email", "Invite a tradesperson"],
   offer: [pat, `/quotes/${quoteId}/offer`, "/offers", "text1"],
   service: [pat, "/services/new", "/listings", "title"],
   "provider's document": [pat, "/provider", "/documents", "file", "Add a document"],
-  deputy: [manager, "/people/staff", "/deputies", "to", "Name a deputy"],
+  claim: [pat, "/claim?q=Lime", "/residencies", "unitName", "I live here"],
+  deputy: [manager, "/people/staff", "/deputies", "to", "Name a deputy", { from: inDays(5) }],
   building: [admin, "/admin/buildings/new", "/buildings", "name"],
+};
+
+/** The forms that give way to what they have created, so that they can't be sent again. The text shows the result. */
+// biome-ignore format: one line for each form
+const SINGLE_FORMS = {
+  "request for a partner": ["You have asked to add Text 1", olga, `/residencies/${residencyId}`, "/partner-request", "name", "Add somebody who lives with you"],
+  "join code": ["Code for the flat", manager, `/people/${buildingId}/${unitId}`, "/codes", "relation", "Create a code"],
+  review: ["Text 1", olga, `/jobs/${job.id}`, "/reviews", "text", undefined, { stars: true }],
+  "proposal for a quote": ["Text 1", olga, `/quotes/${offeredQuote.id}`, "/counter", "message", "Propose a change"],
+  "provider's profile": ["Edit the profile", bob, "/provider/edit", "/providers", "name", undefined, { categories: true, buildingIds: true, country: "DE" }],
+};
+
+/** Each import's address, the end of its route, and its file, in which # stands for the number of the version. */
+// biome-ignore format: one line for each import
+const IMPORTS = {
+  flats: ["/people/import", "/import", "unit,name\nZ#,Zoe Ash"],
+  charges: ["/money/fees/import", "/import", `unit,text,amount,due date\nB1,Key #,10.00,${inDays(20)}`],
+  "a plan's amounts": [`/money/plans/${planId}/import`, "/import", "unit,amount\nB1,#0.00"],
+  "opening balances": ["/money/opening-balances", "/import", "unit,balance\nB1,#0.00"],
+  "a bank statement": ["/money/bank", "/statements", `date,name,text,amount\n${inDays(-1)},Ann Oak,Fee,#0.00`],
 };
 
 const PHONE = { viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true };
 const UNKNOWN = "This may have been sent.";
 const EDITED = "What you sent first has arrived. Your change has not been sent.";
 const REPEATED = "It had already arrived, and was not sent twice.";
-const inDays = (days: number): string =>
-  new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
 const image = (name: string, buffer = PNG) => ({ name, mimeType: "image/png", buffer });
 
 /** Opens a view whose POST requests to `route` reach the server, and lose their responses while `isLosing` is set. */
@@ -100,7 +174,10 @@ async function open(person, path: string, route: string) {
   });
   const server = { isLosing: true, executed: 0 };
   await page.route(
-    ({ pathname }) => pathname.startsWith("/api/") && pathname.endsWith(route),
+    ({ pathname, search }) =>
+      pathname.startsWith("/api/") &&
+      pathname.endsWith(route) &&
+      !search.includes("dryRun=true"),
     async (request) => {
       if (request.request().method() !== "POST") return request.continue();
       const response = await request.fetch();
@@ -114,6 +191,9 @@ async function open(person, path: string, route: string) {
   return { page, server };
 }
 
+/** Makes the addresses of each form its own, because an address can be invited only once a day. */
+let formCount = 0;
+
 async function enter(field: Locator, version: number): Promise<void> {
   const { type, inputMode } = await field.evaluate(({ type, inputMode }) => ({
     type,
@@ -123,7 +203,7 @@ async function enter(field: Locator, version: number): Promise<void> {
   if (type === "select-one") return void (await field.selectOption({ index: 1 }));
   const day = inDays(10 + version);
   const values = {
-    email: `new${version}@example.com`,
+    email: `new${formCount}.${version}@example.com`,
     date: day,
     "datetime-local": `${day}T10:00`,
   };
@@ -248,6 +328,23 @@ describeInChromium("a lost response", () => {
     expect(server.executed).toBe(1);
   });
 
+  it("a longer booking that is sent as a second one says that her own is in the way", async () => {
+    const { page, server } = await open(
+      olga,
+      `/rooms/${roomId}?day=${inDays(4)}`,
+      "/bookings",
+    );
+    await page.getByRole("button", { name: "10:00" }).click();
+    await button(page, "Book").click();
+    await sees(page, UNKNOWN);
+    server.isLosing = false;
+    await page.getByRole("main").getByRole("combobox").first().selectOption("2");
+    await button(page, "Book").click();
+    await button(page, "Send it as a second one").click();
+    await sees(page, "You already have a booking at or next to this time.");
+    expect(server.executed).toBe(1);
+  });
+
   it("a change whose response is lost is read again, and shown as saved", async () => {
     const { page } = await open(bob, "/settings", "/nothing");
     await page.route("**/users/me", async (request) => {
@@ -328,42 +425,124 @@ describeInChromium("a draft", () => {
   });
 });
 
-// These tests come last, because they change the building, and make Bob a deputy.
-describeInChromium("a form whose response is lost", () => {
-  it.each(Object.keys(FORMS))(
-    "the %s exists once after it is sent again unchanged, after a reload and edited",
-    async (name) => {
-      const [person, path, route, fieldName, opener] = FORMS[name];
-      const { page, server } = await open(person, path, route);
-      const form = page.locator(opener ? "dialog form" : "main form", {
-        has: page.locator(`[name=${fieldName}]`),
-      });
-      const field = form.locator(`[name=${fieldName}]`);
-      async function fillIn(): Promise<void> {
-        if (opener) await button(page, opener).click();
-        await enter(field, 1);
-        for (const required of await form.locator("[required]:visible").all())
-          if (!(await required.inputValue())) await enter(required, 1);
-      }
-      await fillIn();
-      await lose(page, form);
-      await lose(page, form);
-      await page.reload();
-      await fillIn();
-      expect(await page.getByText("It has not been sent").count()).toBe(0);
-      await lose(page, form);
+/** Opens a row of the tables above. */
+async function openForm([person, path, route, fieldName, opener, values = {}]) {
+  formCount++;
+  const { page, server } = await open(person, path, route);
+  const form = page.locator(opener ? "dialog form" : "main form", {
+    has: page.locator(`[name=${fieldName}]`),
+  });
+  const field = form.locator(`[name=${fieldName}]`);
+  async function fillIn(): Promise<void> {
+    if (opener) await button(page, opener).click();
+    await enter(field, 1);
+    for (const [name, value] of Object.entries(values)) {
+      const other = form.locator(`[name=${name}]`).first();
+      if (value === true) await other.check();
+      else if (await other.evaluate(({ tagName }) => tagName === "SELECT"))
+        await other.selectOption(value);
+      else await other.fill(value);
+    }
+    for (const required of await form.locator("[required]:visible").all())
+      if (!(await required.inputValue())) await enter(required, 1);
+  }
+  return { page, server, form, field, fillIn, edit: () => enter(field, 2) };
+}
 
-      server.isLosing = false;
-      await enter(field, 2);
-      await send(page, form);
-      await sees(page, EDITED);
-      if (fieldName === "body") expect(await field.inputValue()).toBe("Text 2");
-      await button(
+/** Sends a form unchanged, after a reload and edited, and ends where it asks about the edit. */
+async function sendAgain({ page, server, form, fillIn, edit }): Promise<void> {
+  await fillIn();
+  await lose(page, form);
+  await lose(page, form);
+  await page.reload();
+  await fillIn();
+  expect(await page.getByText("It has not been sent").count()).toBe(0);
+  await lose(page, form);
+
+  server.isLosing = false;
+  await edit();
+  await send(page, form);
+  await sees(page, EDITED);
+}
+
+async function discardEdit(page: Page, label = "Discard my change"): Promise<void> {
+  await button(page, label).click();
+  await page.waitForFunction(() => !sessionStorage["residents.submissions"]);
+}
+
+// These tests come last, because they change the building, and make Bob a provider.
+describeInChromium("a form whose response is lost", () => {
+  it.each(Object.keys(IMPORTS))(
+    "the import of %s happens once after it is sent again unchanged, after a reload and edited",
+    async (name) => {
+      const [path, route, csv] = IMPORTS[name];
+      const { page, server } = await open(manager, path, route);
+      async function upload(version: string): Promise<void> {
+        await page.locator("[type=file]").setInputFiles({
+          name: `list${version}.csv`,
+          mimeType: "text/csv",
+          buffer: Buffer.from(csv.replace("#", version)),
+        });
+        await sees(page, `What list${version}.csv will change`);
+      }
+      const form = page.locator("[data-outcome] + form");
+      await sendAgain({
         page,
-        fieldName === "body" ? "Discard it" : "Discard my change",
-      ).click();
-      await page.waitForFunction(() => !sessionStorage["residents.submissions"]);
+        server,
+        form,
+        fillIn: () => upload("1"),
+        edit: () => upload("2"),
+      });
+      await discardEdit(page);
       expect(server.executed).toBe(1);
     },
   );
+
+  it.each(Object.keys(FORMS))(
+    "the %s exists once after it is sent again unchanged, after a reload and edited",
+    async (name) => {
+      const opened = await openForm(FORMS[name]);
+      const isReply = FORMS[name][3] === "body";
+      await sendAgain(opened);
+      if (isReply) expect(await opened.field.inputValue()).toBe("Text 2");
+      await discardEdit(opened.page, isReply ? "Discard it" : undefined);
+      expect(opened.server.executed).toBe(1);
+    },
+  );
+
+  it.each(Object.keys(SINGLE_FORMS))(
+    "the %s exists once and is shown, also after a reload",
+    async (name) => {
+      const [result, ...row] = SINGLE_FORMS[name];
+      const { page, server, form, fillIn } = await openForm(row);
+      const shown = page.locator("main :not(textarea)").getByText(result).first();
+      await fillIn();
+      await send(page, form);
+      await shown.waitFor();
+      await page.reload();
+      await shown.waitFor();
+      expect(await page.getByText("It has not been sent").count()).toBe(0);
+      expect(server.executed).toBe(1);
+    },
+  );
+
+  it("a request for a partner that she has withdrawn can be made again", async () => {
+    const [{ id }] = await list(bob, "/residencies");
+    const [result, , , ...row] = SINGLE_FORMS["request for a partner"];
+    const { page, server, form, fillIn } = await openForm([
+      bob,
+      `/residencies/${id}`,
+      ...row,
+    ]);
+    await fillIn();
+    await send(page, form);
+    await sees(page, result);
+    await page.reload();
+    server.isLosing = false;
+    await button(page, "Withdraw the request").click();
+    await fillIn();
+    await send(page, form);
+    await sees(page, result);
+    expect(server.executed).toBe(2);
+  });
 });
