@@ -120,6 +120,7 @@ const FORMS = {
   room: [manager, "/rooms/new", "/resources", "name"],
   "fee plan": [manager, "/money/fees", "/charge-plans", "name", "Add a plan"],
   invoice: [manager, `/money/invoices/new?payer=${accountId}`, "/invoices", "text1"],
+  "invoice's new payer": [manager, "/money/invoices/new", "/payer-accounts", "name", undefined, { payer: { label: "Somebody else …" } }],
   payment: [manager, `/money/payers/${accountId}`, "/receipts", "amount", "Record a payment"],
   "payment of an invoice": [manager, `/invoices/${invoiceId}`, "/receipts", "amount", "Record a payment"],
   "credit note": [manager, `/invoices/${invoiceId}`, "/credit-notes", "amount", "Issue a credit note"],
@@ -435,7 +436,6 @@ async function openForm([person, path, route, fieldName, opener, values = {}]) {
   const field = form.locator(`[name=${fieldName}]`);
   async function fillIn(): Promise<void> {
     if (opener) await button(page, opener).click();
-    await enter(field, 1);
     for (const [name, value] of Object.entries(values)) {
       const other = form.locator(`[name=${name}]`).first();
       if (value === true) await other.check();
@@ -443,6 +443,7 @@ async function openForm([person, path, route, fieldName, opener, values = {}]) {
         await other.selectOption(value);
       else await other.fill(value);
     }
+    await enter(field, 1);
     for (const required of await form.locator("[required]:visible").all())
       if (!(await required.inputValue())) await enter(required, 1);
   }
