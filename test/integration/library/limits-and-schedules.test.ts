@@ -126,8 +126,9 @@ describe("job rate limits (perSecond)", () => {
       runs++;
       await waitFor(
         async () => {
-          const [{ next, at }] = await ground.all("office", "backbone.rate_limits");
-          return next - at > 4_000;
+          // A slot is reserved without waiting for a majority, so the first read may find no document.
+          const limits = await ground.all("office", "backbone.rate_limits");
+          return limits.some(({ next, at }) => next - at > 4_000);
         },
         { message: "the second job's slot" },
       );
