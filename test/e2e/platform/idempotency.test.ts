@@ -45,30 +45,6 @@ describe("POST with an Idempotency-Key", () => {
       body: JSON.stringify(body),
     });
 
-  it("with Idempotency-Replay: only, a request gets its stored response, but is never executed", async () => {
-    const send = (headers = {}) =>
-      postWithKey(resident, "/tickets", "k-lookup", ticket("Looked up"), headers);
-    const lookUp = () => send({ "idempotency-replay": "only" });
-    expect(await (await lookUp()).json()).toMatchObject({
-      status: 409,
-      code: "CONFLICT",
-    });
-    expect((await send({ "idempotency-replay": "true" })).status).toBe(422);
-    const withoutKey = await fetch(`${rest.url}/api/v1/tickets`, {
-      method: "POST",
-      headers: {
-        authorization: `Bearer ${resident.token}`,
-        "content-type": "application/json",
-        "idempotency-replay": "only",
-      },
-      body: JSON.stringify(ticket("Looked up")),
-    });
-    expect(withoutKey.status).toBe(422);
-    const first = await send();
-    expect(first.headers.has("idempotency-replayed")).toBe(false);
-    expect(await (await lookUp()).json()).toEqual(await first.json());
-  });
-
   it("a repeated request gets the identical response, marked as replayed, and has no second effect", async () => {
     const first = await postWithKey(resident, "/tickets", "k-same", ticket());
     const again = await postWithKey(resident, "/tickets", "k-same", ticket());
@@ -280,5 +256,29 @@ describe("POST with an Idempotency-Key", () => {
     expect(indexes).toContainEqual(
       expect.objectContaining({ key: { at: 1 }, expireAfterSeconds: 86_400 }),
     );
+  });
+
+  it("with Idempotency-Replay: only, a request gets its stored response, but is never executed", async () => {
+    const send = (headers = {}) =>
+      postWithKey(resident, "/tickets", "k-lookup", ticket("Looked up"), headers);
+    const lookUp = () => send({ "idempotency-replay": "only" });
+    expect(await (await lookUp()).json()).toMatchObject({
+      status: 409,
+      code: "CONFLICT",
+    });
+    expect((await send({ "idempotency-replay": "true" })).status).toBe(422);
+    const withoutKey = await fetch(`${rest.url}/api/v1/tickets`, {
+      method: "POST",
+      headers: {
+        authorization: `Bearer ${resident.token}`,
+        "content-type": "application/json",
+        "idempotency-replay": "only",
+      },
+      body: JSON.stringify(ticket("Looked up")),
+    });
+    expect(withoutKey.status).toBe(422);
+    const first = await send();
+    expect(first.headers.has("idempotency-replayed")).toBe(false);
+    expect(await (await lookUp()).json()).toEqual(await first.json());
   });
 });
