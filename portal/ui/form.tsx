@@ -206,6 +206,7 @@ export function Form(props: FormProps): VNode {
     <form ref={ref} class={props.class} onSubmit={submit} onInput={onInput}>
       {!action.error && notice}
       {edits.isRestored &&
+        !isBusy &&
         !needsNotice(action) &&
         !(action.error instanceof SubmissionError) && (
           <RestoredNotice isPartlySent={action.state === "partial"} onDiscard={discard} />

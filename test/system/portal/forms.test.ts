@@ -58,6 +58,10 @@ describeInChromium("forms", () => {
       press(page, "Save"),
     ]);
     expect(request.postDataJSON()).toEqual({ reminderFees: [0, 250] });
+    await page.getByText("Saved.").waitFor();
+    await page
+      .locator("form [type=submit][aria-disabled=true]")
+      .waitFor({ state: "detached" });
     await page.getByText("has been restored.").waitFor({ state: "detached" });
     expect(await page.getByLabel("Reminder 2: fee").inputValue()).toBe("2.50");
     expect(await stored()).toMatchObject({ iban: NEW_IBAN, reminderFees: [0, 250] });

@@ -24,6 +24,10 @@ async function newResident(name) {
 const press = (page, name) =>
   page.getByRole("button", { name, exact: true }).last().click();
 
+/** Chromium's headless shell grants the permission to notify, but reports it as denied. */
+const reportPermission = () =>
+  Object.defineProperty(Notification, "permission", { value: "granted" });
+
 describeInChromium("documents, search and settings", () => {
   it("a manager adds a document; a resident finds it, gets an answer to a question about it, and downloads it", async () => {
     const office = await logIn(manager, "/app/documents", { viewport: DESK });
@@ -290,6 +294,7 @@ describeInChromium("documents, search and settings", () => {
     const page = await logIn(hana, "/app/settings/notifications", {
       permissions: ["notifications"],
     });
+    await page.addInitScript(reportPermission);
     await page.addInitScript(
       (json) => {
         let subscription = null;
@@ -343,6 +348,7 @@ describeInChromium("documents, search and settings", () => {
     }));
     await rest.ok(201, rest.as(dora).post("/push-subscriptions", old));
     const page = await logIn(dora, "/app/settings", { permissions: ["notifications"] });
+    await page.addInitScript(reportPermission);
     // Fakes the push manager, because a real subscription would need the browser vendor's push service.
     await page.addInitScript(
       ([old, fresh]) => {
@@ -386,6 +392,7 @@ describeInChromium("documents, search and settings", () => {
     ];
     await rest.ok(201, rest.as(fay).post("/push-subscriptions", json));
     const page = await logIn(fay, "/app/settings", { permissions: ["notifications"] });
+    await page.addInitScript(reportPermission);
     await page.addInitScript((json) => {
       const unsubscribe = async () =>
         sessionStorage.setItem("removals", `${sessionStorage.removals ?? ""}x`);
