@@ -137,7 +137,8 @@ describeInChromium("the work on tickets", () => {
       page.getByRole("listitem").filter({ hasText: /cat-/ }),
       "Remove",
     ).click();
-    await sees(page, /These 2 tickets will be assigned to nobody/);
+    // The third is the ticket that she has resolved in the first test, which can still be reopened.
+    await sees(page, /These 3 tickets will be assigned to nobody/);
     await look(page, "remove-caretaker");
   });
 
