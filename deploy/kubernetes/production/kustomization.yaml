@@ -18,7 +18,7 @@ patches:
 images:
   - name: residents
     newName: registry.example.com/residents
-    newTag: "2.0.0"
+    newTag: "3.0.0"
 configMapGenerator:
   - name: residents-settings
     behavior: merge
