@@ -19,6 +19,12 @@ export const internalActions = {
     params: { userIds: Type.Array(Id, { minItems: 1, maxItems: 500 }) },
     result: Type.Object({ names: Type.Array(NameSchema) }),
   }),
+  findRetired: action({
+    summary: "Return the retired buildings among these ids, while residency is down",
+    access: "internal",
+    params: { placeIds: Type.Array(Id) },
+    result: Type.Object({ buildingIds: Type.Array(Id) }),
+  }),
   jwks: action({
     summary:
       "Return the public keys for access tokens (RFC 7517), for /.well-known/jwks.json",

@@ -247,12 +247,12 @@ export const internalActions = {
       retiredIds: Type.Array(Id),
     }),
   }),
-  isRetired: action({
+  findRetired: action({
     summary:
-      "Check whether one of these buildings, or the building of one of these units, is retired",
+      "Return the retired buildings among these buildings and the buildings of these units",
     access: "internal",
     params: { placeIds: Type.Array(Id) },
-    result: Type.Object({ isRetired: Type.Boolean() }),
+    result: Type.Object({ buildingIds: Type.Array(Id) }),
   }),
   addressOf: action({
     summary: "Return the name, address and time zone of a building",

@@ -1,6 +1,7 @@
 /** Actions that look up accounts by id, name or e-mail address, mostly for other services. */
 
 import { NotFoundError } from "#backbone/basics";
+import { loadRetiredIds } from "#shared/directory/retired-buildings";
 import { implement } from "#shared/domain/implement";
 import { filterByName } from "#shared/text/spellings";
 import { SessionEndedError } from "../errors.ts";
@@ -18,6 +19,11 @@ export const getUser = implement("iam.getUser", async ({ params, store }) => {
   const user = await findUser(store.db, params.id);
   if (!user) throw new NotFoundError("The user");
   return viewUser(user);
+});
+
+export const findRetired = implement("iam.findRetired", async ({ params, store }) => {
+  const retiredIds = await loadRetiredIds(store.db);
+  return { buildingIds: params.placeIds.filter((id) => retiredIds.includes(id)) };
 });
 
 export const userExists = implement("iam.userExists", async ({ params, store }) => {

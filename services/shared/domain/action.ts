@@ -29,7 +29,7 @@ import { createReads } from "#shared/mongo/reads";
 import { buildIdempotentCommand, type IdempotencyKeyMeta } from "./idempotent-command.ts";
 import type { ActionContext, AnyImplementation, FileInfo } from "./implement.ts";
 import { compileProjection } from "./projection.ts";
-import { type BuildingSources, checkWritable } from "./retired-building.ts";
+import { type BuildingSources, guardRetired } from "./retired-building.ts";
 
 /** The contents of Moleculer's `ctx.meta`, which travel with a call. */
 export interface CallMeta extends IdempotencyKeyMeta {
@@ -57,10 +57,8 @@ export function buildActionSchema(
   const removeUndeclaredFields = def.rest?.download
     ? (value: unknown) => value
     : compileProjection(def.result);
-  const execute = async (context: ActionContext<never>): Promise<unknown> => {
-    await checkWritable(def, context, buildingSources);
-    return implementation.run(context as never);
-  };
+  const execute = async (context: ActionContext<never>): Promise<unknown> =>
+    implementation.run((await guardRetired(def, context, buildingSources)) as never);
   const run = async (
     self: Service,
     ctx: Context<unknown, CallMeta>,

@@ -3,7 +3,8 @@
  * REST route are checked, so event handlers, timers and internal actions go on.
  */
 import type { Db } from "mongodb";
-import type { Actor, Role } from "#shared/actor";
+import type { Store } from "#backbone";
+import { type Actor, isManagerOf, type Role } from "#shared/actor";
 import type { ActionDef } from "#shared/contract";
 import { BuildingRetiredError } from "./errors.ts";
 import type { ActionContext } from "./implement.ts";
@@ -73,37 +74,66 @@ const loadBuildingIds = (
     .collection(collection)
     .distinct("buildingId", { [idField]: { $in: ids }, buildingId: { $ne: null } });
 
+type Caller = Pick<ActionContext<never>, "actor" | "call">;
+
 /**
- * Call it in an action that chooses the building itself when the request names none. While the residency service is
- * down, the write is let through, because the work in all other buildings must go on.
- * @param placeIds ids of buildings or units
- * @throws BuildingRetiredError
+ * Returns the ids of the retired buildings among these places. While the residency service is down, iam's copy of the
+ * list decides. If both are down, none counts as retired, because the work in all other buildings must go on.
  */
-export async function checkNotRetired(
-  { actor, call }: Pick<ActionContext<never>, "actor" | "call">,
-  placeIds: readonly string[],
-): Promise<void> {
-  const doubtfulIds = placeIds.filter((id) => !hasEndingRole(actor, id));
-  if (doubtfulIds.length === 0) return;
+async function findRetiredIds(
+  { actor, call }: Caller,
+  allPlaceIds: readonly string[],
+): Promise<string[]> {
+  const placeIds = allPlaceIds.filter((id) => !hasEndingRole(actor, id));
+  if (placeIds.length === 0) return [];
   const reader = createTolerantReader(call);
-  const result = await reader.get("residency.isRetired", { placeIds: doubtfulIds });
-  if (result?.isRetired) throw new BuildingRetiredError();
+  const result =
+    (await reader.get("residency.findRetired", { placeIds })) ??
+    (await reader.get("iam.findRetired", { placeIds }));
+  return result?.buildingIds ?? [];
 }
 
-/** @throws BuildingRetiredError if the request is a write that its building no longer accepts */
-export async function checkWritable(
-  { rest, worksWhenRetired }: ActionDef,
+/**
+ * Call it in an action that chooses one of the caller's buildings itself when the request names none.
+ * @throws BuildingRetiredError
+ */
+export async function checkNotRetired(caller: Caller, buildingId: string): Promise<void> {
+  if ((await findRetiredIds(caller, [buildingId])).length > 0)
+    throw new BuildingRetiredError();
+}
+
+const toRejectingStore = (store: Store<never>): Store<never> => ({
+  db: store.db,
+  inTransaction: (work, options) =>
+    store.inTransaction(async (tx) => {
+      await work(tx);
+      throw new BuildingRetiredError();
+    }, options),
+});
+
+/**
+ * Returns the context in which the action may run. A retired building's managers are rejected at once. For anybody else
+ * the action's own checks come first, and its transaction is rejected only at its end. So a former resident can't
+ * comment on her ticket, while a stranger gets the same 404 as in any other building.
+ * @throws BuildingRetiredError
+ */
+export async function guardRetired(
+  { rest, access, worksWhenRetired }: ActionDef,
   context: ActionContext<never>,
   sources: BuildingSources = {},
-): Promise<void> {
+): Promise<ActionContext<never>> {
+  const { actorOrNull: actor, store } = context;
   const params = context.params as never;
-  if (!context.actorOrNull || !rest || rest.method === "GET") return;
+  if (!actor || !rest || rest.method === "GET") return context;
   if (
     typeof worksWhenRetired === "function" ? worksWhenRetired(params) : worksWhenRetired
   )
-    return;
-  await checkNotRetired(
-    context,
-    await loadPlaceIds(context.store.db, rest.path, params, sources),
-  );
+    return context;
+  const placeIds = await loadPlaceIds(store.db, rest.path, params, sources);
+  const retiredIds = await findRetiredIds(context, placeIds);
+  if (retiredIds.some((id) => isManagerOf(actor, id))) throw new BuildingRetiredError();
+  // An action for staff or managers rejects strangers itself, and may go on with the caller's own buildings.
+  return retiredIds.length > 0 && access === "user"
+    ? { ...context, store: toRejectingStore(store) }
+    : context;
 }

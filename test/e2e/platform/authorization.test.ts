@@ -271,5 +271,18 @@ describe("authorization matrix", () => {
         );
       },
     );
+
+    it.each(writes.map((route) => [`${route.method} ${route.path}`, route] as const))(
+      "%s tells a stranger nothing of the retirement",
+      async (_, route) => {
+        const { gets } = rows[route.action];
+        for (const stranger of ["residentB", "managerB"] as const) {
+          const expected = gets === PUBLIC ? "ok" : findOutcome(gets, stranger);
+          if (expected !== 403 && expected !== 404) continue;
+          const asked = await getSharedRequest(route);
+          expect((await send(route, asked, house.as(stranger))).status).toBe(expected);
+        }
+      },
+    );
   });
 });

@@ -112,6 +112,12 @@ it("ends the invitations and the roles of caretakers and tradespeople, while the
     rest.as(admin).patch(building, { managerId: manager.id, name: "Renamed" }),
   ])
     expect((await request).body.code).toBe("BUILDING_RETIRED");
+  expect((await ok(200, office().get(`/tickets/${gas.id}/comments`))).items).toEqual([]);
+  expect(
+    await till.broker.call("iam.findRetired", {
+      placeIds: [buildingId, other.buildingId],
+    }),
+  ).toEqual({ buildingIds: [buildingId] });
   expect(await ok(201, createArea())).toEqual(area);
   await ok(201, rest.as(admin).post("/tickets", { ...door, unitId: other.unitId }));
   await ok(200, rest.as(admin).patch(building, { managerId: manager.id }));

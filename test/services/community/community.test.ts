@@ -51,16 +51,23 @@ it("a new post is visible only to residents of its building, and post.created is
   ]);
 });
 
-it("a retired building takes no post, also if the request names no building, unless residency is down", async () => {
+it("a retired building takes no post, also if the request names no building or residency is down, unless iam is down too", async () => {
   const asManager = community.as(newActor("manager", newId()));
   const write = () =>
     asManager("community.createPost", { title: "Sold", body: "At last." });
-  community.answers["residency.isRetired"] = { isRetired: true };
+  const { answers } = community;
+  const isRetired = ({ placeIds }) => ({ buildingIds: placeIds });
+  const isDown = () => Promise.reject(new UnavailableError("Down."));
+  answers["residency.findRetired"] = isRetired;
   await expect(write()).rejects.toMatchObject({ code: "BUILDING_RETIRED" });
-  community.answers["residency.isRetired"] = () =>
-    Promise.reject(new UnavailableError("Down."));
-  await expect(write()).resolves.toMatchObject({ title: "Sold" });
-  community.answers["residency.isRetired"] = { isRetired: false };
+  answers["residency.findRetired"] = isDown;
+  answers["iam.findRetired"] = isRetired;
+  await expect(write()).rejects.toMatchObject({ code: "BUILDING_RETIRED" });
+  for (const answer of [{ buildingIds: [] }, isDown]) {
+    answers["iam.findRetired"] = answer;
+    await expect(write()).resolves.toMatchObject({ title: "Sold" });
+  }
+  answers["residency.findRetired"] = { buildingIds: [] };
 });
 
 const flagAsSpam = (subject, revision) =>

@@ -18,7 +18,7 @@ export const createConversation = implement(
     const { participantIds, title } = params;
     const { userId } = actor;
     const buildingId = resolveBuildingId(actor, params.buildingId, "visit");
-    if (!params.buildingId) await checkNotRetired(context, [buildingId]);
+    if (!params.buildingId) await checkNotRetired(context, buildingId);
     const people = await checkParticipants(store.db, actor, participantIds, buildingId);
     const conversation = newConversation(
       newId(),

@@ -12,7 +12,7 @@ export const createPost = implement("community.createPost", async (context) => {
   const { buildingId: namedId, fileIds: ids, ...postParams } = params;
   const { userId: ownerId } = actor;
   const buildingId = resolveBuildingId(actor, namedId);
-  if (!namedId) await checkNotRetired(context, [buildingId]);
+  if (!namedId) await checkNotRetired(context, buildingId);
   const draft = await draftPost(context, postParams, buildingId);
   const people = await loadPeopleById(store.db, [ownerId]);
   return runSeriallyPerAuthor(actor, () =>

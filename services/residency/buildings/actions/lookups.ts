@@ -17,8 +17,8 @@ export const buildingIds = implement("residency.buildingIds", async ({ store }) 
   retiredIds: await buildings(store.db).distinct("_id", { retiredAt: { $ne: null } }),
 }));
 
-export const isRetired = implement(
-  "residency.isRetired",
+export const findRetired = implement(
+  "residency.findRetired",
   async ({ params: { placeIds }, store: { db } }) => {
     const unitsBuildingIds = await units(db).distinct("buildingId", {
       _id: { $in: placeIds },
@@ -27,7 +27,7 @@ export const isRetired = implement(
       _id: { $in: [...placeIds, ...unitsBuildingIds] },
       retiredAt: { $ne: null },
     };
-    return { isRetired: (await buildings(db).findOne(filter)) !== null };
+    return { buildingIds: await buildings(db).distinct("_id", filter) };
   },
 );
 
