@@ -53,8 +53,10 @@ function mustReopen(
   resolveDuplicates: boolean | undefined,
 ): boolean {
   if (isActive(mainTicket) || duplicates.length === 0) return false;
+  const returnsEarlier = ({ deferUntil }: TicketDoc): boolean =>
+    !!deferUntil && !!mainTicket.deferUntil && deferUntil < mainTicket.deferUntil;
   const isMoreUrgent = (ticket: TicketDoc): boolean =>
-    isActive(ticket) &&
+    (isActive(ticket) || returnsEarlier(ticket)) &&
     (getUrgencyRank(ticket) < getUrgencyRank(mainTicket) ||
       findActiveDanger(ticket) !== undefined);
   if (mainTicket.status === "deferred") return duplicates.some(isMoreUrgent);

@@ -40,6 +40,10 @@ function openBuilding() {
     const { id } = await reporter("tickets.create", sent);
     const step = (to: string, more = {}) =>
       staff("tickets.transition", { id, to, ...more });
+    const deferFor = (days: number) =>
+      step("deferred", {
+        deferUntil: later(tickets.clock(), days * DAY_MS).toISOString(),
+      });
     const withdrawal = { id, to: "cancelled", reason: "It is gone." };
     return {
       id,
@@ -57,8 +61,8 @@ function openBuilding() {
       lower: () => staff("tickets.update", { id, priority: "normal" }),
       falseAlarm: (more = {}) =>
         staff("tickets.declareFalseAlarm", { id, message: "No danger.", ...more }),
-      defer: () =>
-        step("deferred", { deferUntil: later(tickets.clock(), DAY_MS).toISOString() }),
+      defer: () => deferFor(1),
+      deferFor,
       cancel: () => step("cancelled", { reason: "Nothing found." }),
       async resolve() {
         if ((await this.get()).status === "open") await step("in_progress");
@@ -341,6 +345,22 @@ describe("ending a danger", () => {
       danger: { kind: "gas" },
     });
   });
+
+  it.each([
+    [GAS, 1, "open"],
+    [GAS, 30, "deferred"],
+    [TAP, 1, "deferred"],
+  ])(
+    "a ticket that is deferred for a week, and takes the duplicate '%s' deferred for %d days, is %s",
+    async (text, days, status) => {
+      const { report } = openBuilding();
+      const [main, duplicate] = [await report(TAP), await report(text)];
+      await main.deferFor(7);
+      await duplicate.deferFor(days);
+      expect(await main.merge(duplicate)).toMatchObject({ status });
+      expect(await duplicate.get()).toMatchObject({ status });
+    },
+  );
 
   it("the export names a ticket's danger in its last column", async () => {
     const { report, staff, buildingId } = openBuilding();
