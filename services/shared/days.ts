@@ -1,15 +1,29 @@
 /** Calculates with days, such as `2026-01-31`, and with local times in a time zone. */
 import { DAY_MS } from "#backbone/basics";
 
-const zonesByAbbreviation = new Map<string, string>();
+const zoneIdsByName = new Map<string, string>();
 
-/** Release 1.0.0 stored abbreviations such as `PST`, which Intl knows, but Temporal rejects. */
+/** The IANA zones that come closest to the System V zones with daylight saving time, by their hours behind UTC. */
+const SYSTEM_V_ZONES: Readonly<Record<string, string>> = {
+  4: "America/Halifax",
+  5: "America/New_York",
+  6: "America/Chicago",
+  7: "America/Denver",
+  8: "America/Los_Angeles",
+  9: "America/Anchorage",
+};
+
+function resolveZone(timeZone: string): string {
+  const name = new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+  const [, hours, summerName] = /^SystemV\/\D+(\d+)(\D*)$/.exec(name) ?? [];
+  if (!hours) return name;
+  return (summerName && SYSTEM_V_ZONES[hours]) || `Etc/GMT+${hours}`;
+}
+
+/** Release 1.0.0 stored any name that Intl knows, and Temporal rejects some of them, such as `PST` and `SystemV/EST5`. */
 const toZoneId = (timeZone: string): string =>
-  timeZone.length === 3 && timeZone !== "UTC"
-    ? zonesByAbbreviation.getOrInsertComputed(
-        timeZone,
-        () => new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone,
-      )
+  /^(?!UTC)\w{3}$|^(SystemV|US|Canada)\//i.test(timeZone)
+    ? zoneIdsByName.getOrInsertComputed(timeZone, resolveZone)
     : timeZone;
 
 /** @param time a date, or milliseconds since the epoch */

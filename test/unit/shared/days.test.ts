@@ -97,3 +97,15 @@ it("calculates with an abbreviation that release 1.0.0 stored as a time zone", (
     expect(parseLocalTime(text, "PST")?.epochMilliseconds).toBe(midnight);
   expect(parseLocalTime("2027-01-09", "XYZ")).toBeUndefined();
 });
+
+it.each([
+  ...["AST4", "EST5", "CST6", "MST7", "PST8", "YST9"].flatMap((name) => [
+    `SystemV/${name}`,
+    `SystemV/${name}${name[0]}DT`,
+  ]),
+  ...["systemv/hst10", "US/Pacific-New", "Canada/East-Saskatchewan", "US/Eastern"],
+])("calculates like Intl with the stored time zone %s", (timeZone) => {
+  const clock = new Intl.DateTimeFormat("en-GB", { timeZone, timeStyle: "short" });
+  for (const day of ["2027-01-09", "2027-07-09"])
+    expect(clock.format(toTimestamp(day, timeZone, "09:30"))).toBe("09:30");
+});
