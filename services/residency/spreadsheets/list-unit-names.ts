@@ -1,6 +1,11 @@
 /** Decides which stored or new unit each row of an import is about, and names the new units. */
 import { type FieldError, normalizeLine } from "#backbone/basics";
-import { CELL_IS_DATE, createFinding, type Finding } from "#shared/tables/findings";
+import {
+  CELL_IS_DATE,
+  CELL_IS_NUMBER,
+  createFinding,
+  type Finding,
+} from "#shared/tables/findings";
 import {
   explainDoubt,
   type NamedUnit,
@@ -25,9 +30,16 @@ export interface UnitOptions {
 }
 
 const MAX_UNIT_NAME_LENGTH = 120;
-/** Matches what spreadsheet programs make of a name such as `2/1` in a CSV file: `02. Jan`, `1-Feb` or `02.01.27`. */
-const DATE_PATTERN =
-  /^(\d\d?[.-] ?)?(j[aä]n|feb|m[aä]r|mrz|apr|ma[iy]|ju[nl]|aug|sep|o[ck]t|nov|de[cz])([ -]\d\d)?$|^\d\d\.\d\d\.(20)?\d\d$|^\d\d?\/\d\d?\/20\d\d$/i;
+const MONTH = "(j[aä]n|feb|m[aä]r|mrz|apr|ma[iy]|ju[nl]|aug|sep|o[ck]t|nov|de[cz])";
+/** Matches what spreadsheet programs make of a name such as `2/1` in a CSV file: `02. Jan` or `1-Feb`. */
+const DATE_PATTERN = new RegExp(`^\\d\\d?[.-] ?${MONTH}([ -]\\d\\d)?$`, "i");
+/** Matches dates that can also be real names, such as `Mai` or `02.01.27`. */
+const DOUBTFUL_DATE_PATTERN = new RegExp(
+  `^${MONTH}([ -]\\d\\d)?$|^\\d\\d\\.\\d\\d\\.(20)?\\d\\d$|^\\d\\d?/\\d\\d?/20\\d\\d$`,
+  "i",
+);
+/** Matches what they make of a name such as `1E0` or `1E-1`: `1E+00` or `1,00E-01`. */
+const EXPONENT_PATTERN = /^\d(E\+|[.,]\d+E[+-])\d\d+$/i;
 
 const toNamedUnit = (row: ImportRow): NamedUnit => ({
   name: normalizeLine(getCellText(row, "unit")),
@@ -78,8 +90,12 @@ export class UnitResolver {
     const [stored] = units;
     if (stored && (!isDoubtful || isSameUnit)) return pickBySpelling(units, namedUnit);
     if (stored && !addsUnits) return explainDoubt(stored);
-    if (this.#matcher.repeatsNumbers && DATE_PATTERN.test(namedUnit.name))
+    if (
+      DATE_PATTERN.test(namedUnit.name) ||
+      (this.#matcher.repeatsNumbers && DOUBTFUL_DATE_PATTERN.test(namedUnit.name))
+    )
       return CELL_IS_DATE;
+    if (EXPONENT_PATTERN.test(namedUnit.name)) return CELL_IS_NUMBER;
     const name = this.#qualifiesNames ? this.#matcher.qualify(namedUnit) : namedUnit.name;
     if (stored && isSameUnit === undefined) this.#ask(row, stored, name);
     return this.#addedByPlace.get(toUnitKeys(namedUnit).place) ?? this.#findOrBuild(name);

@@ -47,6 +47,8 @@ export interface ColumnDef {
    * several columns match its fallback or vague headings, the field is left out.
    */
   dispensable?: true;
+  /** Rejects a cell in scientific notation, because a spreadsheet program turns a name such as `2E1` into 20. */
+  isName?: true;
   /**
    * By default, a cell with only a dash counts as empty. This option keeps the dash as a value (a minus sign), unless
    * some cell of the column contains letters.

@@ -35,6 +35,7 @@ export type FindingCode =
   | "CELL_ERROR"
   | "CELL_MERGED"
   | "CELL_IS_DATE"
+  | "CELL_IS_NUMBER"
   | "TEXT_TOO_LONG"
   | "TEXT_INVALID"
   | "NUMBER_INVALID"

@@ -24,6 +24,11 @@ export const CELL_IS_DATE = createFinding(
   "was turned into a date by the spreadsheet program; format it as text and type it again",
 );
 
+export const CELL_IS_NUMBER = createFinding(
+  "CELL_IS_NUMBER",
+  "was turned into a number by the spreadsheet program; format it as text and type it again",
+);
+
 export const toLeftOut = (
   path: string,
   { message, ...codeAndValues }: Finding,

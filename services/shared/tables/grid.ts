@@ -13,6 +13,8 @@ export interface Cell {
    * only if the value was calculated, and the format has a fixed number of decimals.
    */
   calculated?: { exact: string; shown: string };
+  /** Whether a numeric cell of an .xlsx file is displayed in scientific notation, such as `2.00E+01`. */
+  isScientific?: true;
   /** The value of a date cell in an .xlsx file, such as `2026-03-31`. */
   day?: string;
   /** The error if the cell has no usable value, for example because its formula has failed. */

@@ -19,7 +19,7 @@ import {
 } from "./cells.ts";
 import type { CellResult, CellValues, ColumnDef, Columns } from "./columns.ts";
 import type { FindingCode } from "./finding-codes.ts";
-import { createFinding, type Finding, toLeftOut } from "./findings.ts";
+import { CELL_IS_NUMBER, createFinding, type Finding, toLeftOut } from "./findings.ts";
 import { type Cell, type Line, toColumnLetter } from "./grid.ts";
 import { type Header, HeaderFinder } from "./header.ts";
 import type { Layout } from "./layout.ts";
@@ -181,13 +181,15 @@ function parseRows<C extends Columns>(
   const readers = [...columnsByField].flatMap(([name, columnIndexes]) =>
     columnIndexes.map((columnIndex) => {
       const column = lines.flatMap(({ cells }) => cells[columnIndex] ?? []);
-      const { type = "text", keepsDash } = columns[name] ?? {};
+      const { type = "text", keepsDash, isName } = columns[name] ?? {};
       const dashIsValue = keepsDash && !column.some(({ text }) => /\p{L}/u.test(text));
+      const read = createCellReader(type, column, cellOptions);
       return {
         name,
         at: columnIndex,
         hasSigns: dashIsValue,
-        read: createCellReader(type, column, cellOptions),
+        read: (cell: Cell) =>
+          isName && cell.isScientific ? { fault: CELL_IS_NUMBER } : read(cell),
       };
     }),
   );

@@ -9,6 +9,7 @@ import { createFinding, type Finding } from "./findings.ts";
 
 export const UNIT_COLUMN = {
   type: "text",
+  isName: true,
   headings: "flat, apartment, Wohnung, Einheit, квартира",
   fallbackHeadings: `unit name, unit no, unit number, flat no, flat number, apartment no, apartment number, apt, apt no, WE,
     WE-Nr, Whg, Whg-Nr, Wohnung Nr, Wohnungsnr, Wohnungsnummer, Wohneinheit, Einheit Nr, Mieteinheit, Top, Top Nr, Tür,
@@ -17,6 +18,7 @@ export const UNIT_COLUMN = {
 
 export const STAIRCASE_COLUMN = {
   type: "text",
+  isName: true,
   headings: "stairwell, entrance, Treppenhaus, Aufgang, Stiege, під'їзд",
   fallbackHeadings: "stair, Stg, Stiege Nr, Eingang, Hauseingang, Treppe, секція",
   // `Eingang` also means an incoming payment, so a column of amounts or dates is ruled out.

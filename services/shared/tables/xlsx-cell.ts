@@ -97,6 +97,7 @@ function convertNumberCell(
       ? trimInvisible(format(numberFormat, value, FORMAT_OPTIONS))
       : number,
     number,
+    ...(type === "scientific" && { isScientific: true }),
     ...(hasFixedDecimals && (isFormula || isLong) && { calculated: { exact, shown } }),
   };
 }

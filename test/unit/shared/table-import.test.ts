@@ -9,7 +9,12 @@ import { workbook, workbookParts, zip } from "../../support/xlsx.ts";
 
 const now = new Date("2026-03-01T10:00:00Z");
 const CHARGES = {
-  unit: { type: "text", headings: "Wohnung, квартира", fallbackHeadings: "WE, Whg" },
+  unit: {
+    type: "text",
+    isName: true,
+    headings: "Wohnung, квартира",
+    fallbackHeadings: "WE, Whg",
+  },
   payer: { type: "text", headings: "Zahler, платник" },
   amount: { type: "amount", headings: "Betrag, сума" },
   due: { type: "date", headings: "fällig" },
@@ -403,6 +408,20 @@ describe(".xlsx workbooks", () => {
           amount: { message: expect.stringContaining("#REF!") },
           part: { message: expect.stringContaining("formula") },
         },
+      },
+    ]);
+  });
+
+  it("rejects a name in scientific notation, and reads the value of any other such cell", async () => {
+    const cell = [20, "0.00E+00"];
+    const rows = [
+      ["Wohnung", "Zahler", "Betrag"],
+      [cell, cell, cell],
+    ];
+    expect((await read(workbook({ rows: rows as never }))).rows).toMatchObject([
+      {
+        faults: { unit: { code: "CELL_IS_NUMBER" } },
+        values: { payer: "20", amount: 2000 },
       },
     ]);
   });
