@@ -103,6 +103,20 @@ describeInChromium("documents, search and settings", () => {
     ]);
     expect(strFromU8(archive[avatar].slice(8, 12))).toBe("WEBP");
 
+    await evasPage.route(
+      /\/api\/v1\/(?!users).*(files|attachments)/,
+      (route) => route.fulfill({ status: 404 }),
+      { times: 1 },
+    );
+    const [partlySaved] = await Promise.all([
+      evasPage.waitForEvent("download"),
+      press(evasPage, "Download my data"),
+    ]);
+    const part = unzipSync(readFileSync(await partlySaved.path()));
+    expect(Object.keys(part)).toEqual(["my-data.json", "files/2-tap.png", avatar]);
+    expect(JSON.parse(strFromU8(part["my-data.json"])).missingFiles).toEqual(["tap.png"]);
+    await evasPage.getByText("these files could not be downloaded: tap.png.").waitFor();
+
     const page = await logIn(finn, "/app/menu");
     const avatarRequests = [];
     page.on(
