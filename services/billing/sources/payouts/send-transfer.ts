@@ -2,6 +2,7 @@
  * The background job that transfers a marketplace job's earning from the customer's payment to the service provider's
  * connected account.
  */
+
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
 import { payable } from "../../books/ledger/accounts.ts";
 import { buildCardEntry, getClearingAccount } from "../../books/ledger/card-entries.ts";
@@ -15,6 +16,7 @@ import { PROVIDER_LANE } from "../../documents/card-payments/poll-job.ts";
 import { payments } from "../../documents/card-payments/repository.ts";
 import type { ProviderTransferDoc } from "../connected-accounts/model.ts";
 import { providerTransfers } from "../connected-accounts/repository.ts";
+import { publishPayout } from "./events.ts";
 import { earnings, payoutRuns } from "./repository.ts";
 
 const JOB_KIND = "send-transfer";
@@ -103,17 +105,10 @@ export const sendTransferJob: JobKind<"billing", JobData> = {
         credit(getClearingAccount(providerAccount), amount),
       ];
       await postEntry(tx, buildCardEntry(payment, `payout/${jobId}`, lines, outcome.at));
-      const userId = (await earnings(tx).findOne({ _id: jobId }))?.providerUserId ?? null;
-      const payload = {
-        runId,
-        providerId,
-        userId,
-        buildingId,
-        amount,
-        currency,
-        jobs: 1,
-      };
-      tx.publish("payout.created", payload, { aggregateId: runId });
+      const earning = await earnings(tx).findOne({ _id: jobId });
+      const providerUserId = earning?.providerUserId ?? null;
+      const payout = { providerId, providerUserId, amount, jobIds: [jobId] };
+      publishPayout(tx, { _id: runId, buildingId, currency }, payout);
     };
   },
   ...untilDone,

@@ -19,6 +19,7 @@ import {
   PayoutChangedError,
   PayoutRunBusyError,
 } from "../errors.ts";
+import { publishPayout } from "../events.ts";
 import { computeNetEarning, type EarningDoc, viewEarning } from "../model.ts";
 import { earnings, payoutRuns } from "../repository.ts";
 import { newPayoutRun, type PayoutRunDoc, viewPayoutRun } from "../run.ts";
@@ -186,23 +187,6 @@ async function bookBankPayouts(
         subject: { type: "quote", id: earning.quoteId },
       })),
   );
-  for (const {
-    providerId,
-    providerUserId: userId,
-    amount,
-    jobIds,
-    isByHand,
-  } of payouts) {
-    const payload = {
-      runId,
-      providerId,
-      userId,
-      buildingId,
-      amount,
-      currency,
-      jobs: jobIds.length,
-      ...(isByHand && { isByHand }),
-    };
-    tx.publish("payout.created", payload, { aggregateId: runId });
-  }
+  for (const payout of payouts)
+    publishPayout(tx, { _id: runId, buildingId, currency }, payout);
 }
