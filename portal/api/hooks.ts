@@ -15,7 +15,7 @@ import { api, type Input, type Path, type ResponseBody } from "./api.ts";
 import { invalidate } from "./invalidate.ts";
 import { SubmissionError } from "./problem.ts";
 import { checkRelease } from "./release.ts";
-import { type RunOptions, runSubmission } from "./send-once.ts";
+import { type RunOptions, runSubmission } from "./runs.ts";
 import {
   getState,
   openSubmission,

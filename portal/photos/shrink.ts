@@ -1,4 +1,4 @@
-import { waitInRun } from "../api/send-once.ts";
+import { waitInRun } from "../api/runs.ts";
 
 /**
  * Larger photos are scaled down before the upload. A camera's original is often too big for a weak mobile connection

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
 import { useAllPages, useApi } from "../api/hooks.ts";
-import { waitInRun } from "../api/send-once.ts";
+import { waitInRun } from "../api/runs.ts";
 import { moveSubmission, openSubmission, setSteps } from "../api/submissions.ts";
 import { SafetyAdvice } from "../danger/advice.tsx";
 import { readEmergencyAnswer, readPriority } from "../danger/question.tsx";

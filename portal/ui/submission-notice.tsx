@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import type { Action } from "../api/hooks.ts";
 import { ApiError, isUnanswered, SubmissionError } from "../api/problem.ts";
-import type { RunOptions } from "../api/send-once.ts";
+import type { RunOptions } from "../api/runs.ts";
 import { ErrorAlert, type Explanations } from "./problem.tsx";
 import { showToast } from "./toast.tsx";
 import { editing as t } from "./words.ts";

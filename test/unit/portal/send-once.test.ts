@@ -15,6 +15,7 @@ async function reload() {
   portal = {
     ...(await import("../../../portal/api/problem.ts")),
     ...(await import("../../../portal/api/submissions.ts")),
+    ...(await import("../../../portal/api/runs.ts")),
     ...(await import("../../../portal/api/send-once.ts")),
   };
 }
