@@ -120,13 +120,16 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
           {selectedRows.length > 0 ? t.selected({ rows: selectedRows.length }) : count}
         </span>
         {selectEveryPage && (
-          <ActionButton onClick={selectEveryPage}>
+          <ActionButton worksWhenRetired onClick={selectEveryPage}>
             {t.selectEveryPage({ count })}
           </ActionButton>
         )}
         {selectedRows.length > 0 &&
           actions?.(selectedRows, () => table.resetRowSelection(true))}
-        <ActionButton onClick={() => exportRows(props, matchingRows, selectedRows)}>
+        <ActionButton
+          worksWhenRetired
+          onClick={() => exportRows(props, matchingRows, selectedRows)}
+        >
           <Download aria-hidden="true" /> {t.export}
         </ActionButton>
         <PrintButton prepare={load} />

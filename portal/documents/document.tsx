@@ -39,7 +39,7 @@ export default function DocumentView({ id }: { id: string }): VNode {
               ]}
             />
             <div class="d-flex flex-wrap gap-2 mt-3">
-              <ActionButton kind="primary" onClick={save}>
+              <ActionButton worksWhenRetired kind="primary" onClick={save}>
                 <Download aria-hidden="true" /> {t.download}
               </ActionButton>
               {manages(me, doc.buildingId) && <ManagerButtons doc={doc} />}
@@ -85,7 +85,12 @@ function ManagerButtons({ doc }: { doc: BuildingDocument }): VNode {
       >
         <FileField />
       </DialogButton>
-      <DialogButton title={common.remove} kind="danger" onSubmit={remove}>
+      <DialogButton
+        worksWhenRetired
+        title={common.remove}
+        kind="danger"
+        onSubmit={remove}
+      >
         <p>{t.removeWarning}</p>
       </DialogButton>
     </>

@@ -137,11 +137,16 @@ function BlockButton({ userId }: { userId: string }): VNode | null {
   const path = { userId };
   if (!blocks) return null;
   return blocks.some((block) => block.userId === userId) ? (
-    <ActionButton class="btn-sm" onClick={() => api.delete("/blocks/{userId}", { path })}>
+    <ActionButton
+      worksWhenRetired
+      class="btn-sm"
+      onClick={() => api.delete("/blocks/{userId}", { path })}
+    >
       {t.unblock}
     </ActionButton>
   ) : (
     <DialogButton
+      worksWhenRetired
       title={t.block}
       class="btn-sm"
       kind="danger"

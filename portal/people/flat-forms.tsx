@@ -217,6 +217,7 @@ export function EnterAreas({ flats }: { flats: readonly Household[] }): VNode {
   }
   return (
     <DialogButton
+      worksWhenRetired
       title={t.enterAreas}
       submit={common.save}
       isEditing

@@ -237,6 +237,7 @@ export function MoveOut(props: Props): VNode {
   }
   return (
     <DialogButton
+      worksWhenRetired
       class={props.class ?? ""}
       title={t.moveOut}
       submit={common.save}
@@ -271,6 +272,7 @@ export function Revoke({ residency }: { residency: Residency }): VNode {
   }
   return (
     <DialogButton
+      worksWhenRetired
       title={t.revoke}
       kind="danger"
       draft={`refusal/${residency.id}`}

@@ -242,6 +242,7 @@ function ContactButtons({
       {children}
       {mayJoin(person) && <MergeEntries flat={flat} person={person} />}
       <DialogButton
+        worksWhenRetired
         class="btn-sm"
         title={person.status === "invited" ? t.withdrawAndRemove : common.remove}
         kind="danger"

@@ -157,7 +157,7 @@ function ResidentActions({ residency }: { residency: Residency }): VNode {
     );
   return (
     <>
-      <ActionButton kind="primary" onClick={openBuilding}>
+      <ActionButton worksWhenRetired kind="primary" onClick={openBuilding}>
         {t.enter}
       </ActionButton>
       <MoveOut {...toLeaver(residency)} />

@@ -74,7 +74,7 @@ function RevokeDialog({
     ? buildings.map(({ id }) => id)
     : grants.flatMap(({ buildingId }) => buildingId ?? []);
   return (
-    <DialogButton {...button} kind="danger" onSubmit={submit}>
+    <DialogButton worksWhenRetired {...button} kind="danger" onSubmit={submit}>
       {children}
       <LeavingPreview
         way="dismissal"

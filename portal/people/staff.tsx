@@ -73,7 +73,13 @@ function MemberRow({
           />
         )
       : memberRoles.includes("staff") && (
-          <DialogButton class="btn-sm" title={t.dismiss} kind="danger" onSubmit={dismiss}>
+          <DialogButton
+            worksWhenRetired
+            class="btn-sm"
+            title={t.dismiss}
+            kind="danger"
+            onSubmit={dismiss}
+          >
             <p>{t.dismissHelp({ name })}</p>
             <LeavingPreview way="dismissal" id={userId} buildingId={id} />
           </DialogButton>

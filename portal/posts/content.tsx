@@ -67,6 +67,7 @@ export const RemoveButton = (props: {
   onDone?: () => void;
 }): VNode => (
   <DialogButton
+    worksWhenRetired
     title={props.title ?? common.remove}
     class={SUBTLE_BUTTON_CLASS}
     kind="danger"

@@ -20,7 +20,11 @@ type Outcome = [text: string, tone: Tone];
 export default function Reach({ id }: { id: string }): VNode {
   const post = useApi("/posts/{id}", { path: { id } });
   // The click handler is empty because `ActionButton` refetches the view's data after every click.
-  const refreshButton = <ActionButton onClick={() => {}}>{t.refresh}</ActionButton>;
+  const refreshButton = (
+    <ActionButton worksWhenRetired onClick={() => {}}>
+      {t.refresh}
+    </ActionButton>
+  );
   return (
     <Page title={t.reach} back={`/app/posts/${id}`} actions={refreshButton} wide>
       <WhenLoaded query={post}>{(data) => <ReachTable post={data} />}</WhenLoaded>

@@ -40,7 +40,7 @@ export function PrintButton({
     window.print();
   }
   return (
-    <ActionButton kind={kind} onClick={print}>
+    <ActionButton worksWhenRetired kind={kind} onClick={print}>
       <Printer aria-hidden="true" /> {common.print}
     </ActionButton>
   );

@@ -150,6 +150,7 @@ function BookingActions({
       )}
       {booking.status === "confirmed" && !isRunning && (
         <ActionButton
+          worksWhenRetired
           onClick={() => download("booking.ics", "get", "/bookings/{id}.ics", { path })}
         >
           {t.toCalendar}
@@ -170,6 +171,7 @@ function BookingActions({
             {t.approve}
           </ActionButton>
           <DialogButton
+            worksWhenRetired
             title={t.reject}
             onDone={() => announce(statuses.rejected)}
             kind="danger"
@@ -186,6 +188,7 @@ function BookingActions({
       ) : (
         mayCancel && (
           <DialogButton
+            worksWhenRetired
             title={t.cancel}
             onDone={() => announce(statuses.cancelled)}
             kind="danger"

@@ -36,6 +36,7 @@ export default function Series({ id }: { id: string }): VNode {
       )}
       {nextBooking && (
         <DialogButton
+          worksWhenRetired
           title={t.cancelAll}
           kind="danger"
           onSubmit={({ optional }) =>

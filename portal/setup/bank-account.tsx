@@ -44,6 +44,7 @@ export function BankAccount({ settings }: { settings: BillingSettings }): VNode 
     });
   return (
     <DialogButton
+      worksWhenRetired
       title={t.enterBank}
       submit={common.save}
       openerKind="primary"

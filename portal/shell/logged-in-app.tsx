@@ -20,6 +20,7 @@ import { setDraftOwner } from "../ui/drafts.ts";
 import { FirmFooter, Logo, SITE_NAME } from "../ui/firm.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
+import { RetiredContext } from "../ui/retired.tsx";
 import { showRequest } from "../ui/toast.tsx";
 import { inBuilding } from "./address.ts";
 import { NotificationBell } from "./bell.tsx";
@@ -35,6 +36,8 @@ import { SecondFactorNotice, useMissingStep } from "./second-factor-notice.tsx";
 import { t } from "./words.ts";
 
 const VIEWS = features.flatMap(({ views }) => views);
+/** Matches the views in which a retired building's work is finished. */
+const BOOKS_AND_JOBS = /^\/app\/(money|invoices|jobs)/;
 
 export function LoggedInApp(): VNode {
   const me = useApi("/users/me");
@@ -65,8 +68,16 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
       () => {},
     );
   }, [me.id]);
-  const { path } = useLocation();
-  const person = useCurrentPerson(me, buildings, matchView(VIEWS, path));
+  const { path, query } = useLocation();
+  const viewMatch = matchView(VIEWS, path);
+  const person = useCurrentPerson(me, buildings, viewMatch);
+  const { needsBuilding, recordRoute } = viewMatch?.view ?? {};
+  const showsBuilding =
+    (needsBuilding || recordRoute || viewMatch?.params.buildingId) && !query.everywhere;
+  const retired =
+    person.building?.retiredAt && showsBuilding
+      ? { worksByDefault: BOOKS_AND_JOBS.test(path) }
+      : undefined;
   const missingStep = useMissingStep(me);
   const notice = missingStep && <SecondFactorNotice step={missingStep} />;
   // Without a building, the other views would only deny access, or ask the manager to join a building.
@@ -102,7 +113,10 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
               <NotificationBell />
             </div>
           </header>
-          <main id="content" class="px-3 pt-3 px-lg-4 pt-lg-4">
+          <main
+            id="content"
+            class={`px-3 pt-3 px-lg-4 pt-lg-4 ${retired?.worksByDefault === false ? "is-retired" : ""}`}
+          >
             <ServerNotice />
             <PrintHeader />
             {person.building?.retiredAt && (
@@ -115,7 +129,9 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
             ) : (
               <>
                 {notice}
-                <CurrentView />
+                <RetiredContext.Provider value={retired}>
+                  <CurrentView />
+                </RetiredContext.Provider>
               </>
             )}
             <FirmFooter />

@@ -5,6 +5,7 @@ import { api, type Ticket } from "../api/api.ts";
 import { useAction } from "../api/hooks.ts";
 import { t as danger } from "../danger/words.ts";
 import { ErrorAlert } from "../ui/problem.tsx";
+import { useIsRejected } from "../ui/retired.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { TransitionButton } from "./step.tsx";
 import { t } from "./words.ts";
@@ -44,7 +45,7 @@ export function RatingButtons({ ticket }: { ticket: Ticket }): VNode | null {
     await api.post("/tickets/{id}/rating", { path: { id }, body: { rating } });
     showToast(t.thanks);
   }
-  if (ticket.rating !== null) return null;
+  if (useIsRejected() || ticket.rating !== null) return null;
   return (
     <fieldset class="mt-3 d-print-none">
       <legend class="fs-6">{t.rate}</legend>

@@ -138,6 +138,7 @@ const DeleteFile = ({
   file: GalleryFile;
 }): VNode => (
   <DialogButton
+    worksWhenRetired
     title={common.remove}
     kind="danger"
     class="btn-sm d-print-none"

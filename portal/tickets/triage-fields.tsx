@@ -6,6 +6,7 @@ import { useAction, useAllPages } from "../api/hooks.ts";
 import { ControlledSelect } from "../ui/choice.tsx";
 import type { Choices } from "../ui/fields.tsx";
 import { ErrorAlert } from "../ui/problem.tsx";
+import { useIsRejected } from "../ui/retired.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
 import { categories, priorities } from "./terms.tsx";
@@ -19,7 +20,7 @@ export function TriageFields({ ticket }: { ticket: Ticket }): VNode {
   const people = new Map(staff.map(({ userId, displayName }) => [userId, displayName]));
   if (assigneeId && assigneeName) people.set(assigneeId, assigneeName);
   return (
-    <div class="sorting">
+    <fieldset class="sorting" disabled={useIsRejected()}>
       <AutoSaveSelect
         label={t.assignee}
         value={assigneeId ?? ""}
@@ -50,7 +51,7 @@ export function TriageFields({ ticket }: { ticket: Ticket }): VNode {
           })
         }
       />
-    </div>
+    </fieldset>
   );
 }
 

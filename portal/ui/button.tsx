@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useAction } from "../api/hooks.ts";
 import type { Explanations } from "./problem.tsx";
+import { hideWhenRetired } from "./retired.tsx";
 import {
   type Choice,
   needsNotice,
@@ -35,7 +36,9 @@ const scrollIntoView = (element: HTMLElement | null): void =>
  * A button that sends requests. While they run, it shows a spinner and ignores further clicks. An error is shown below
  * the button.
  */
-export function ActionButton(props: Props): VNode {
+export const ActionButton = hideWhenRetired(ShownActionButton);
+
+function ShownActionButton(props: Props): VNode {
   const action = useAction();
   const { isBusy, error } = action;
   const send = (choice?: Choice): Promise<boolean> =>

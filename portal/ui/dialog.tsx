@@ -3,6 +3,7 @@ import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ButtonKind } from "./button.tsx";
 import { closeOnBack } from "./close-on-back.ts";
 import { Form, type FormProps } from "./form.tsx";
+import { hideWhenRetired } from "./retired.tsx";
 import { common } from "./words.ts";
 
 /** Selects a form's own explanations and warnings, but not its fields. */
@@ -60,7 +61,9 @@ interface Props extends Omit<FormProps, "submit"> {
 }
 
 /** A button that opens a dialog with a form, to ask for a confirmation, a reason or a few fields before it acts. */
-export function DialogButton({
+export const DialogButton = hideWhenRetired(ShownDialogButton);
+
+function ShownDialogButton({
   title,
   dismissText = common.close,
   openerKind = "secondary",

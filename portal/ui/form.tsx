@@ -11,6 +11,7 @@ import { type Edits, findConflicts } from "./edits.ts";
 import { clearBlankFields, markRejectedFields } from "./field-error.tsx";
 import { readFormData } from "./number-field.tsx";
 import type { Explanations } from "./problem.tsx";
+import { hideWhenRetired } from "./retired.tsx";
 import {
   findArrived,
   hadEdits,
@@ -84,7 +85,9 @@ export interface FormProps {
   children?: ComponentChildren;
 }
 
-export function Form(props: FormProps): VNode {
+export const Form = hideWhenRetired(ShownForm);
+
+function ShownForm(props: FormProps): VNode {
   const { draft } = props;
   const action = useAction(draft);
   const { isBusy } = action;

@@ -93,6 +93,7 @@ function AdmissionButton({
   const input = { path: { id: provider.id }, body: { buildingId } };
   return getAdmissionStatus(provider, buildingId) === "admitted" ? (
     <DialogButton
+      worksWhenRetired
       title={t.dismiss}
       class="btn-sm"
       kind="danger"
@@ -122,6 +123,7 @@ export function VerificationActions({
   const { me } = usePerson();
   const renderObjectionButton = (action: "reject" | "suspend"): VNode => (
     <DialogButton
+      worksWhenRetired
       title={t[action]}
       kind="danger"
       draft={`provider/${id}/${action}`}
@@ -147,6 +149,7 @@ export function VerificationActions({
     <div class="market-steps d-flex flex-wrap gap-2">
       {(status === "pending_review" || status === "suspended") && (
         <ActionButton
+          worksWhenRetired
           kind="primary"
           explain={explain}
           onClick={() => api.post("/providers/{id}/verify", { path: { id }, version })}

@@ -70,6 +70,7 @@ const EndQuoteButton = ({
   title: string;
 }): VNode => (
   <DialogButton
+    worksWhenRetired
     title={title}
     kind="danger"
     draft={`quote/${id}/end`}

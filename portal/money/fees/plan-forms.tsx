@@ -80,6 +80,7 @@ export function NewPlan({
 
   return (
     <DialogButton
+      worksWhenRetired={false}
       title={t.newPlan}
       submit={common.save}
       openerKind="primary"

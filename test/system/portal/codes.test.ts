@@ -188,5 +188,10 @@ describeInChromium("a removed building", () => {
     await page.reload();
     await sees(page, "Beech was removed.");
     await look(page, "removed-building");
+    await page.goto(page.url().replace(/money$/, "people"));
+    await link(page, "Staff").waitFor();
+    expect(
+      await page.locator("main .page-actions :is(a, button):visible").allInnerTexts(),
+    ).toEqual([]);
   });
 });

@@ -151,5 +151,12 @@ describeInChromium("the work on tickets", () => {
     const page = await logIn(max, "/app/admin/buildings", { viewport: DESK });
     await link(page, "Its tickets").click();
     await link(page, "The gutter leaks").waitFor();
+    expect(await page.locator(".desk-record").isVisible()).toBe(false);
+    await link(page, "The gutter leaks").click();
+    await button(page, "Print").waitFor();
+    await look(page, "ticket-of-removed-building");
+    expect(await page.getByLabel("Priority").isDisabled()).toBe(true);
+    for (const name of ["Send", "Resolve"])
+      expect(await button(page, name).count()).toBe(0);
   });
 });
