@@ -20,7 +20,7 @@ import { checkProxy } from "../doctor/proxy.ts";
 import { checkRabbitData } from "../doctor/rabbitmq.ts";
 import { REMEDIES } from "../doctor/remedies.ts";
 import { checkBackup, checkDisk } from "../doctor/storage.ts";
-import { checkNode, checkVersions } from "../doctor/versions.ts";
+import { assertInstalledRelease, checkNode, checkVersions } from "../doctor/versions.ts";
 import { commandLine, serviceCommand } from "../installation/command-line.ts";
 import { findPauses } from "../installation/find-pauses.ts";
 import { BIN_DIR, WORK_DIR } from "../installation/folders.ts";
@@ -160,6 +160,7 @@ async function checkService(
       `Nothing is running in ${WORK_DIR}${MONGO_URL ? "" : ", so servers, events and backup are not checked"}`,
       `${serviceCommand("start")}; if it does not stay up, see ${REMEDIES.logs}`,
     );
+  if (runFile) assertInstalledRelease(runFile);
   // Without a local gateway, the local node is checked directly, because a gateway on another machine can be ready
   // while this node is down.
   if (runFile && !runsService(env, "gateway") && !(await isFirstNodeReady(runFile)))

@@ -6,6 +6,7 @@
 import { join, resolve } from "node:path";
 import { loadFirm } from "#shared/firm";
 import { listOmitted } from "#shared/installation/optional-services";
+import { VERSION } from "#shared/node/version";
 import type { Env } from "#shared/settings/env";
 import { commandLine } from "../installation/command-line.ts";
 import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
@@ -129,6 +130,7 @@ async function supervise(
   });
   updateRunFile = () =>
     tryWriteRunFile(dataDir, {
+      version: VERSION,
       url,
       mongoUrl: servers.mongoUrl,
       amqpUrl: servers.amqpUrl,

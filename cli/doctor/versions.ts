@@ -1,6 +1,9 @@
-/** Checks that Node.js, MongoDB and RabbitMQ have their security updates. */
+/** Checks that the installed release is running, and that Node.js, MongoDB and RabbitMQ have their security updates. */
 import { statSync } from "node:fs";
 import { DAY_MS } from "#backbone/basics";
+import { VERSION } from "#shared/node/version";
+import { serviceCommand } from "../installation/command-line.ts";
+import type { RunFile } from "../installation/run-file.ts";
 import type { Update } from "../servers/install.ts";
 import {
   BUNDLED_NODE,
@@ -10,10 +13,20 @@ import {
   type Program,
 } from "../servers/versions.ts";
 import { Advice } from "../terminal/report.ts";
+import { StartError } from "../terminal/say.ts";
 import { REMEDIES } from "./remedies.ts";
 
 /** Node.js publishes security fixes about once a quarter, so an older version probably lacks some. */
 const MAX_NODE_AGE_DAYS = 90;
+
+/** Fails if the package was replaced while the service was running, because `systemctl start` then does nothing. */
+export function assertInstalledRelease({ version }: Pick<RunFile, "version">): void {
+  if (version !== VERSION)
+    throw new StartError(
+      `Residents ${VERSION} is installed, but another release is still running`,
+      `stop it (${serviceCommand("stop")}), and start it again`,
+    );
+}
 
 /**
  * Warns if Node.js is more than 90 days old, or older than the one that Residents bundles. A container may run a later

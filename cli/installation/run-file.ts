@@ -11,6 +11,8 @@ import { StartError, say, warnOnce } from "../terminal/say.ts";
 import { type DataDirHolder, findHolder, recordHolder } from "./holder.ts";
 
 export interface RunFile {
+  /** The release of Residents that was started. */
+  version: string;
   url: string;
   mongoUrl: string;
   amqpUrl: string;

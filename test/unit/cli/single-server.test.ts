@@ -14,8 +14,13 @@ import { describe, expect, it, jest } from "@jest/globals";
 import { DAY_MS, earlier, HOUR_MS } from "#backbone/basics";
 import { ROOT } from "#harness/root";
 import { formatJsonLine, formatReadableLine } from "#shared/node/log";
+import { VERSION } from "#shared/node/version";
 import { checkBackup, checkDisk } from "../../../cli/doctor/storage.ts";
-import { checkNode, checkVersions } from "../../../cli/doctor/versions.ts";
+import {
+  assertInstalledRelease,
+  checkNode,
+  checkVersions,
+} from "../../../cli/doctor/versions.ts";
 import { getAnswer, parseOptions } from "../../../cli/init/questions.ts";
 import { createSettings, renderSettings } from "../../../cli/init/settings.ts";
 import { serviceCommand } from "../../../cli/installation/command-line.ts";
@@ -180,6 +185,15 @@ describe("the command `doctor`", () => {
     expect(check("8.0.9", [{ finding: "Old" }])).toThrow("Old; remedy: restart");
     expect(() => checkVersions(new Map([["RabbitMQ", "4.2.5"]]), [])).toThrow(Advice);
     for (const version of ["8.0.100", "8.3.1"]) expect(check(version)).not.toThrow();
+  });
+
+  it("fails if the running release is not the installed one", () => {
+    const check = (runFile) => () => assertInstalledRelease(runFile);
+    expect(check({ version: VERSION })).not.toThrow();
+    for (const runFile of [{}, { version: "99.0.0" }]) {
+      expect(check(runFile)).toThrow(/another release is still running; remedy: stop/);
+      expect(check(runFile)).not.toThrow(Advice);
+    }
   });
 
   it("knows the release date of the Node.js that package.json pins", () => {
