@@ -70,6 +70,24 @@ it("a migration removes the hidden data from a stored attachment", async () => {
   ]);
 });
 
+it("the failed job of an attachment that can't be cleaned names the path at which an administrator deletes it", async () => {
+  const bea = newResident(buildingId, unitId);
+  const { id } = await report({}, bea);
+  const { id: attachmentId } = await tickets.as(bea)(
+    "tickets.createAttachment",
+    { id, name: "tap.png", sha256: hash("sha256", PNG) },
+    { stream: Readable.from([PNG]) },
+  );
+  await makeDirty(tickets, "attachments", attachmentId, { content: PNG.subarray(0, 12) });
+  await cleanStoredFiles(tickets, "tickets", attachmentCleaning);
+  const asAdmin = tickets.as(newActor("admin"));
+  const { items } = await asAdmin("tickets.failedJobs.list", { status: "open" });
+  expect(items).toHaveLength(1);
+  expect(items[0].error.message).toContain(`/tickets/${id}/attachments/${attachmentId}`);
+  await asAdmin("tickets.deleteAttachment", { id, attachmentId });
+  expect((await asAdmin("tickets.listAttachments", { id })).items).toEqual([]);
+});
+
 it("a resident's report creates an open ticket and publishes ticket.created", async () => {
   const { id: ticketId, status, number } = await report();
   expect(status).toBe("open");

@@ -18,24 +18,28 @@ import { convertPicture, readMetadata } from "../pictures.ts";
 import { CLEANED, createFileStore } from "../stored-files.ts";
 
 type ContentFields = Pick<FileMetadata, "bytes" | "sha256">;
+type FileRecord = Pick<FileMetadata, "name" | "type">;
 
 /** Says where a service keeps its files and their records. */
-interface FileOwner<S extends string> {
+interface FileOwner<S extends string, R> {
   /** The GridFS bucket, if it is not that of `storeFile`. */
   bucket?: string;
   /** Returns a record that refers to the stored file. */
-  findRecord(db: Db, id: string): Promise<Pick<FileMetadata, "name" | "type"> | null>;
+  findRecord(db: Db, id: string): Promise<R | null>;
+  /** Returns the API's paths that delete the file. An operator can't find the file by the id of its content. */
+  findPaths(record: R, db: Db): string[] | Promise<string[]>;
   /** Writes the new size and hash wherever they are stored, and returns a record, or null if the file has been deleted. */
   updateRecord(tx: Tx<S>, id: string, fields: ContentFields): Promise<object | null>;
 }
 
 const MAX_FAILURES = 10;
 
-export function createFileCleaning<S extends string>({
+export function createFileCleaning<S extends string, R extends FileRecord>({
   bucket = FILE_BUCKET,
   findRecord,
+  findPaths,
   updateRecord,
-}: FileOwner<S>): { migration: DomainMigration<S>; job: JobKind<S, { id: string }> } {
+}: FileOwner<S, R>): { migration: DomainMigration<S>; job: JobKind<S, { id: string }> } {
   const kind = `clean-${bucket.replace("_", "-")}`;
   const fileStore = createFileStore(bucket);
   const storedFiles = (tx: Tx<S>) =>
@@ -62,7 +66,7 @@ export function createFileCleaning<S extends string>({
         if (!record) return (tx) => scheduleNext(tx, id);
         if (!isPictureOrVideo(record.type)) return (tx) => finish(tx, id, CLEANED);
         const original = await buffer(fileStore.open(db, id));
-        const content = await clean(id, original, record.type);
+        const content = await clean(await findPaths(record, db), original, record.type);
         const fields = { bytes: content.length, sha256: hash("sha256", content) };
         return async (tx) => {
           if (!content.equals(original) && (await updateRecord(tx, id, fields))) {
@@ -88,10 +92,10 @@ export function createFileCleaning<S extends string>({
  * Returns the cleaned file, after checking that it can replace the only copy: a second cleaning must read it and change
  * nothing, and a picture must look the same. For a video, the cleaning itself compares the samples.
  */
-async function clean(id: string, original: Buffer, type: string): Promise<Buffer> {
+async function clean(paths: string[], original: Buffer, type: string): Promise<Buffer> {
   const fail = (reason: string): never => {
     throw new FileNotCleanedError(
-      `The file ${id} (${type}) keeps its hidden data. ${reason}`,
+      `The file at ${paths.join(" and ")} (${type}) keeps its hidden data. ${reason}`,
     );
   };
   const strip = (content: Buffer): Promise<Buffer> =>
