@@ -33,11 +33,11 @@ function buildTrack(
   handler: string,
   offsets: number[],
   sizes: Buffer,
-  description: Part = "colours",
+  description = box("code", "colours"),
 ) {
   const table = box(
     "stbl",
-    box("stsd", int(0, 1), box("code", description)),
+    box("stsd", int(0, 1), description),
     box("stsc", int(0, 1, 1, 2, 1)),
     box("stsz", int(0), sizes),
     box("stco", int(0, offsets.length, ...offsets)),
@@ -56,11 +56,13 @@ function buildTrack(
   );
 }
 
-export function buildVideo({ hasTablesFirst = false, hasOldSound = false } = {}): Buffer {
-  // The description of the old sound has two channels of 24 bits.
-  const [soundSize, soundDescription] = hasOldSound
-    ? [1, int(0, 1, 0, 0, 0x2_0018, 0, 0)]
-    : [6, ""];
+/** @param options.oldSound the codec of a QuickTime sound whose table doesn't have the size of its samples */
+export function buildVideo({ hasTablesFirst = false, oldSound = "" } = {}): Buffer {
+  // A sample has six bytes: two channels of 24 bits, or six channels of A-law, which is described as 16 bits.
+  const channelsAndBits = oldSound === "alaw" ? 0x6_0010 : 0x2_0018;
+  const [soundSize, soundDescription] = oldSound
+    ? [1, box(oldSound, int(0, 1, 0, 0, channelsAndBits, 0, 0))]
+    : [6, box("code")];
   const buildMovie = (start: number) =>
     box(
       "moov",

@@ -325,7 +325,8 @@ describe("videos", () => {
   it.each([
     ["an ordinary video", buildVideo()],
     ["a video with its tables first", buildVideo({ hasTablesFirst: true })],
-    ["a QuickTime video with uncompressed sound", buildVideo({ hasOldSound: true })],
+    ["a QuickTime video with uncompressed sound", buildVideo({ oldSound: "in24" })],
+    ["a QuickTime video with A-law sound", buildVideo({ oldSound: "alaw" })],
     ["a fragmented video", buildFragmentedVideo()],
   ])("%s keeps its picture and sound in place, and loses everything else", (_, video) => {
     const cleaned = stripFile(video, "video/mp4");

@@ -88,7 +88,10 @@ function* listChunks(track: Box): Generator<ByteRange> {
   }
 }
 
-/** QuickTime declares a size of 1 for uncompressed sound. The real size follows from the description of the sound. */
+/** The bits that a sample of these codecs takes in the file. Their description has the 16 bits of the decoded sound. */
+const CODED_BITS: Readonly<Record<string, number>> = { alaw: 8, ulaw: 8, ima4: 4.25 };
+
+/** QuickTime declares a size of 1 for simple kinds of sound. The real size follows from the description of the sound. */
 function readOldSoundSize(table: Box): number {
   const { body } = getChild(table, "stsd");
   if (body.readUInt16BE(24) === 1) {
@@ -98,7 +101,8 @@ function readOldSoundSize(table: Box): number {
     ];
     return bytesPerFrame / (samplesPerPacket || 1);
   }
-  const [channels, bits] = [body.readUInt16BE(32), body.readUInt16BE(34)];
+  const channels = body.readUInt16BE(32);
+  const bits = CODED_BITS[body.toString("latin1", 12, 16)] ?? body.readUInt16BE(34);
   return (channels * bits) / 8;
 }
 
