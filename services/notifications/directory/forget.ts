@@ -19,7 +19,7 @@ import {
   pushSubscriptions,
   userPreferences,
 } from "../repository.ts";
-import { withdrawPartnerQuestions } from "../withdrawal/partner-requests.ts";
+import { withdrawRequest } from "../withdrawal/requests.ts";
 import { loadManagerLookup, residents, roles } from "./directory.ts";
 
 export const secondErasureJob = defineSecondErasureJob<"notifications">(forgetPerson);
@@ -36,7 +36,7 @@ export async function forgetPerson(
 ): Promise<void> {
   await notifications(tx).deleteMany({ userId });
   await eraseStoredResponses(tx, userId);
-  await withdrawPartnerQuestions(tx, { userId });
+  await withdrawRequest(tx, "partner_to_decide", { userId });
   await anonymizeMentions(notifications(tx), userId);
   await eraseQuotedTexts(tx, userId);
   const addressFilters = email === "" ? [] : [{ to: email }];

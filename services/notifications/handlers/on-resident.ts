@@ -4,7 +4,7 @@ import { findBuilding, findManagers, putResident } from "../directory/directory.
 import { notify } from "../planning/notify.ts";
 import { loadNameLookup } from "../repository.ts";
 import { withdrawOffer } from "../withdrawal/flat-offers.ts";
-import { withdrawPartnerQuestions } from "../withdrawal/partner-requests.ts";
+import { withdrawRequest } from "../withdrawal/requests.ts";
 import { scheduleAccessChecks } from "../withdrawal/withdraw.ts";
 
 const toSubject = (residencyId: string) =>
@@ -35,7 +35,7 @@ export const onResident = {
     const { residencyId, userId, buildingId, unitId, status, version } = event.payload;
     if (status !== "pending") return;
     const pendingFields = { verified: false, pending: true, version };
-    await putResident(tx, {
+    const isCurrent = await putResident(tx, {
       _id: residencyId,
       userId,
       buildingId,
@@ -43,7 +43,7 @@ export const onResident = {
       ...pendingFields,
     });
     await withdrawOffer(tx, event.payload);
-    await askManagersToVerify(event, tx);
+    if (isCurrent) await askManagersToVerify(event, tx);
   },
   "residency.waiting": askManagersToVerify,
   "partner_request.created": async (event, tx) => {
@@ -58,7 +58,8 @@ export const onResident = {
   },
   "partner_request.closed": async (event, tx) => {
     const { residencyId, userId, outcome, partnerName = null, actorId } = event.payload;
-    if (outcome === "withdrawn") await withdrawPartnerQuestions(tx, event.payload);
+    if (outcome === "withdrawn")
+      await withdrawRequest(tx, "partner_to_decide", event.payload);
     await notify(tx, event, {
       to: [userId],
       except: actorId,
@@ -116,10 +117,11 @@ export const onResident = {
       version,
     });
     await scheduleAccessChecks(tx, { userId });
-    await withdrawPartnerQuestions(tx, event.payload);
+    await withdrawRequest(tx, "partner_to_decide", event.payload);
     if (endDetails.isContinued) return;
     // The person withdrew their own unverified claim and never moved in, so no notification is needed.
-    if (endDetails.reason === "ended" && result?.before?.pending) return;
+    if (endDetails.reason === "ended" && result?.before?.pending)
+      return withdrawRequest(tx, "claim_to_decide", event.payload);
     await notify(tx, event, {
       to: [userId],
       template: "resident_unverified",

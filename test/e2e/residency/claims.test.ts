@@ -56,7 +56,7 @@ describe("claiming to live in a flat, without an access code", () => {
     expect(verified.body).toMatchObject({ status: "verified", method: "review" });
   });
 
-  it("a newcomer can withdraw a claim, but is blocked after five claims", async () => {
+  it("a newcomer can withdraw a claim, of which the managers then read nothing, but is blocked after five claims", async () => {
     const { buildingId } = home;
     const names = Array.from({ length: 6 }, (_, n) => `Try ${n}`);
     for (const name of names) await newUnit(name);
@@ -69,6 +69,10 @@ describe("claiming to live in a flat, without an access code", () => {
         await rest.ok(200, rest.as(max).post(`/residencies/${body.id}/end`));
     }
     expect(answers).toEqual([...Array(5).fill("pending"), "TOO_MANY_CLAIMS"]);
+    await rest.settled();
+    const notices = JSON.stringify((await manager().get("/notifications")).body.items);
+    expect(notices).not.toContain("Max says");
+    expect(notices).toContain("Nina says");
     // A claim with an access code is still possible.
     const code = await newCode(home.unitId);
     await rest.ok(201, rest.as(max).post("/residencies", { code }));
