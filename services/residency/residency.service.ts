@@ -15,6 +15,7 @@ import { documentCleaning } from "./migrations/clean-files.ts";
 import { ensureContactIds } from "./migrations/contact-ids.ts";
 import { confirmFirstDays } from "./migrations/first-days.ts";
 import { reextractOutdatedTexts, reextractTextJob } from "./migrations/paragraphs.ts";
+import { linkPartners } from "./migrations/partners.ts";
 import {
   eraseDeletedSellers,
   eraseDeletedSellersJob,
@@ -54,6 +55,7 @@ export default domain(residency, {
     reextractOutdatedTexts,
     completeUnitHistories,
     markVacatedResidencies,
+    linkPartners,
   ],
   async prepare(backbone) {
     await deleteOrphanedFiles(

@@ -1,6 +1,7 @@
 /** Tests a resident's request for a partner to be added. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { linkPartners } from "../../../services/residency/migrations/partners.ts";
 import schema from "../../../services/residency/residency.service.ts";
 import { newActor, newUser } from "../../support/services/actors.ts";
 import { setUpService } from "../../support/services/service.ts";
@@ -8,7 +9,15 @@ import { setUpService } from "../../support/services/service.ts";
 const residency = await setUpService(schema, {
   answers: {
     "iam.userExists": { exists: true, displayName: "Ann Oak", email: null },
-    "iam.people": { people: [] },
+    "iam.verifiedAccounts": { accounts: [] },
+    "iam.people": ({ userIds }) => ({
+      people: userIds.map((userId) => ({
+        userId,
+        displayName: "Ann Oak",
+        email: null,
+        phone: null,
+      })),
+    }),
   },
 });
 const asAdmin = residency.as(newActor("admin"));
@@ -80,6 +89,26 @@ it("shows the resident her partner, and takes no second request for him", async 
     code: "CONTACT_EXISTS",
   });
   await asAnn("residency.requestPartner", { ...request, email: "kim@example.com" });
+});
+
+it("an upgrade finds the partner whom an earlier release has listed, so that a revocation ends only his invitation", async () => {
+  const { id, unitId } = await moveInAndAsk();
+  await confirm(id);
+  await residency.clock.advance(1000);
+  await asAdmin("residency.createContact", {
+    id: unitId,
+    email: "olga@example.com",
+    relation: "family",
+    invite: true,
+  });
+  await residency.db
+    .collection("contacts")
+    .updateMany({ unitId }, { $unset: { broughtBy: "" } });
+  await linkPartners(residency.db);
+  await asAdmin("residency.revokeResidency", { id, reason: "No lease." });
+  expect((await listContacts(unitId)).filter(({ invitedAt }) => invitedAt)).toMatchObject(
+    [{ email: "olga@example.com" }],
+  );
 });
 
 it("does not confirm another address than the one that the manager has seen", async () => {
