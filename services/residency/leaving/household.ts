@@ -99,6 +99,20 @@ export async function endPartnerInvitations(
   publishContactListUpdated(tx, buildingId, actorId, { changed: partners.length });
 }
 
+async function findUnitsWithFamily(
+  tx: Tx<"residency">,
+  unitIds: string[],
+): Promise<Set<string>> {
+  const family = { unitId: { $in: unitIds }, relation: "family" as const };
+  return new Set([
+    ...(await contacts(tx).distinct("unitId", family)),
+    ...(await residencies(tx).distinct("unitId", {
+      ...family,
+      status: JOINED_STATUS_FILTER,
+    })),
+  ]);
+}
+
 /**
  * Schedules the question about the household of a resident, or of a contact who has not joined. Call it before a
  * residency ends. A job asks it, because it needs the iam service, on which the end of access must not wait.
@@ -113,10 +127,7 @@ export async function askAboutHousehold(
   const { unitId, buildingId } = stay;
   const isResidency = "status" in stay;
   if (isResidency && stay.status !== "verified" && stay.status !== "upcoming") return;
-  const family = { unitId, relation: "family" as const };
-  const hasFamily =
-    (await contacts(tx).findOne(family)) ??
-    (await residencies(tx).findOne({ ...family, status: JOINED_STATUS_FILTER }));
+  const hasFamily = (await findUnitsWithFamily(tx, [unitId])).has(unitId);
   const data = {
     buildingId,
     unitId,
@@ -124,6 +135,27 @@ export async function askAboutHousehold(
     answeredFor: isManagerOf(actor, buildingId) ? answeredFor : [],
   };
   if (hasFamily) await tx.reschedule({ kind: JOB_KIND, key: data.stayId, data });
+}
+
+/** Schedules the same question for many leavers, with a number of commands that doesn't depend on how many they are. */
+export async function askAboutHouseholds(
+  tx: Tx<"residency">,
+  buildingId: string,
+  leavers: readonly { unitId: string; stayId: string }[],
+): Promise<void> {
+  const unitIds = await findUnitsWithFamily(
+    tx,
+    leavers.map(({ unitId }) => unitId),
+  );
+  await tx.schedule(
+    ...leavers
+      .filter(({ unitId }) => unitIds.has(unitId))
+      .map((leaver) => ({
+        kind: JOB_KIND,
+        key: leaver.stayId,
+        data: { buildingId, ...leaver, answeredFor: [] },
+      })),
+  );
 }
 
 export const askAboutHouseholdJob: JobKind<

@@ -18,6 +18,7 @@ import {
   publishUnitEvent,
   publishUnitUpdated,
 } from "../events.ts";
+import { askAboutHouseholds } from "../leaving/household.ts";
 import type { BuildingDoc, ResidencyDoc, UnitDoc } from "../model.ts";
 import {
   CONTACTS,
@@ -159,6 +160,8 @@ async function applyPlan(
       publishUnitUpdated(tx, unit, actorId, ["floor", "share", "staircase"]);
   for await (const batch of inChunks(plan.areas))
     tx.publish("unit_areas.imported", { buildingId, units: [...batch], from });
+  for await (const leavers of inChunks(plan.leavers))
+    await askAboutHouseholds(tx, buildingId, leavers);
   for (const stay of plan.stays) await applyStayPlan(tx, stay, actorId);
   for (const owner of plan.jointOwners) await dismissQuestion(tx, "later_owner", owner);
   publishContactListUpdated(tx, buildingId, actorId, {

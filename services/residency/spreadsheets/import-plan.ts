@@ -57,6 +57,7 @@ export interface ImportPlan {
   people: PackedChanges<ContactDoc>;
   replaced: string[];
   stays: StayPlan[];
+  leavers: ListPlan["leavers"];
   jointOwners: ListPlan["jointOwners"];
   areas: ListPlan["areas"];
   faults: number;
@@ -138,6 +139,7 @@ export async function planImport(
     people: await packChanges(plan.people),
     replaced: plan.replaced,
     stays: plan.stays,
+    leavers: plan.leavers,
     jointOwners: plan.jointOwners,
     areas: mustSkipAreas ? [] : plan.areas,
     faults: plan.faults.length,

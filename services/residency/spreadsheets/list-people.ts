@@ -25,6 +25,8 @@ export interface PeoplePlan {
    */
   replaced: string[];
   stays: StayPlan[];
+  /** The people who had no last day and get one, by the id of their residency, or else of their contact. */
+  leavers: { unitId: string; stayId: string }[];
   /** What the rows leave unclear. The plan assumes that each such row adds its person, and that nobody has sold. */
   questions: FieldError[];
   sellers: { name: string; lastDay: string; losesAccess: boolean }[];
@@ -111,10 +113,20 @@ export class PeoplePlanner {
     for (const { seller, lastDay } of sales)
       if (seller.residencyId) this.#stays.setLastDay(seller.residencyId, lastDay);
       else if (seller.contact) this.#contacts.setLastDay(seller.contact, lastDay);
+    const [people, stays] = [this.#contacts.changes(), this.#stays.changes()];
+    const lastDays = new Map([
+      ...[...people.added, ...people.changed].map(({ id, to }) => [id, to] as const),
+      ...stays.map(
+        (stay) => [stay.residencyId, stay.lastDay ?? stay.changes.to] as const,
+      ),
+    ]);
     return {
-      people: this.#contacts.changes(),
+      people,
       replaced: [...this.#contacts.replaced],
-      stays: this.#stays.changes(),
+      stays,
+      leavers: this.#knownPeople
+        .filter(({ id, to }) => !to && lastDays.get(id))
+        .map(({ id, unitId }) => ({ unitId, stayId: id })),
       questions: [...this.#notes.questions, ...questions],
       sellers: sales.map(({ seller, ...sale }) => ({ name: getName(seller), ...sale })),
       jointOwners,

@@ -111,6 +111,35 @@ it("an upgrade finds the partner whom an earlier release has listed, so that a r
   );
 });
 
+it("asks the managers once about the family of those to whom an import gives a last day", async () => {
+  const { id, unitId } = await moveInAndAsk();
+  await confirm(id);
+  const { unitName } = await asAdmin("residency.getResidency", { id });
+  const importRows = (rows) => asAdmin("residency.importHouse", { id: buildingId, rows });
+  const [to, relation] = ["2090-01-31", "family"];
+  await importRows(
+    ["Alone", "Together"].flatMap((unit) => [
+      { unit, name: "Tom" },
+      { unit, name: "Tia", relation },
+    ]),
+  );
+  const rows = [
+    { unit: unitName, name: "Ann Oak", to },
+    { unit: "Alone", name: "Tom", to },
+    { unit: "Together", name: "Tom", to },
+    { unit: "Together", name: "Tia", to },
+  ];
+  await importRows(rows);
+  await importRows(rows);
+  const asked = await residency.published("household.left_behind", { buildingId });
+  expect(asked.filter((event) => event.unitId === unitId)).toHaveLength(1);
+  expect(
+    asked
+      .map((event) => event.unitName)
+      .filter((name) => /^(Alone|Together)$/.test(name)),
+  ).toEqual(["Alone"]);
+});
+
 it("does not confirm another address than the one that the manager has seen", async () => {
   const { id, unitId, asAnn } = await moveInAndAsk();
   const other = { id, name: "Pat Pine", email: "other@example.com" };
