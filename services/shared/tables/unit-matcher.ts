@@ -21,6 +21,9 @@ export const STAIRCASE_COLUMN = {
   isName: true,
   headings: "stairwell, entrance, Treppenhaus, Aufgang, Stiege, під'їзд",
   fallbackHeadings: "stair, Stg, Stiege Nr, Eingang, Hauseingang, Treppe, секція",
+  // Such a column may also have the name or address of the whole building, so it counts only with values such as `B`.
+  vagueHeadings: "building, house, block, Haus, Gebäude, корпус",
+  isPlausible: (text) => /^((haus|block) )?[\p{L}\d]{1,3}$/iu.test(text),
   // `Eingang` also means an incoming payment, so a column of amounts or dates is ruled out.
   isImplausible: (text) => /\d[.,]\d\d|\d-\d\d-\d/.test(text),
   dispensable: true,

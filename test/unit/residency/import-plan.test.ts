@@ -552,6 +552,20 @@ describe("units whose numbers begin again in each staircase", () => {
     expect(match("1:1", "2:1", {}, false)).toBe("STAIRCASE_UNCLEAR");
   });
 
+  it.each([
+    ["Haus;Wohnung\nA;1\nB;1", ["A/1", "B/1"]],
+    ["Haus;Wohnung;Eingang\nA;1;1\nA;1;2", ["1/1", "2/1"]],
+    ["Haus;Wohnung\nLindenweg 5;1\nLindenweg 5;1", ["1"]],
+    ["Haus-Nr.;Wohnung\n5;1\n12;1", ["1"]],
+  ])(
+    "takes a column of houses for the staircase, but no address: %j",
+    async (csv, names) => {
+      const { rows } = await readList(csv, { required: ["unit"], now: new Date() });
+      const { units } = plan(rows.map(({ row }) => row));
+      expect(units.added.map(({ name }) => name)).toEqual(names);
+    },
+  );
+
   it("reads the staircase's column also below subheadings", async () => {
     const csv = "Top;Stiege\nStiege 1;\n1;1\nStiege 2;\n1;2";
     const { rows } = await readList(csv, { required: ["unit"], now: new Date() });
