@@ -38,19 +38,39 @@ export function findWriteError(explicitCtx?: Context | null): Error | undefined 
     : undefined;
 }
 
+/** Whether Moleculer's retry policy makes the call. Its context has the options of the first try. */
+export const isRetry = (options: CallingOptions | undefined): boolean =>
+  Boolean(getField(options?.ctx, "_retryAttempts")) &&
+  !isCallContext(options?.ctx as Context);
+
+/** Adds options to a call. With the option `ctx`, Moleculer reads them from that context, so a copy of it gets them. */
+export function addOptions(
+  options: CallingOptions | undefined,
+  added: CallingOptions,
+): CallingOptions {
+  if (!options?.ctx) return { ...options, ...added };
+  const ctx = options.ctx.copy();
+  ctx.options = { ...ctx.options, ...added };
+  ctx.meta = added.meta ?? ctx.meta;
+  return { ...options, ...added, ctx };
+}
+
 /** Returns the options of a call, with the mark if the calling code may run again. */
 export function markIfRepeated(
   options: CallingOptions | undefined,
 ): CallingOptions | undefined {
+  if (isRetry(options)) return options;
   const { ctx, tx } = getScope();
-  const parent = options?.parentCtx;
+  const parent = options?.ctx ?? options?.parentCtx;
   // An application's queue or mutex may run one call's code in the async context of another call.
   const isForeignScope = parent && parent !== ctx && isCallContext(parent);
   const run = isForeignScope ? undefined : findRun(tx);
   const isRepeated =
     (run && !run.hasSucceeded && !run.runsOnce) ||
     findWriteError(isForeignScope ? parent : undefined);
-  return isRepeated ? ({ ...options, [REPEATED]: true } as CallingOptions) : options;
+  return isRepeated
+    ? addOptions(options, { [REPEATED]: true } as CallingOptions)
+    : options;
 }
 
 /** Wraps the call of a remote action, to send the mark with it. */

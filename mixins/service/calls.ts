@@ -17,7 +17,12 @@ import { rethrowFromBackbone } from "../base/util/errors/origin.ts";
 import { getField } from "../base/util/values/get-field.ts";
 import type { IdempotencyMeta } from "../idempotency.mixin.ts";
 import { watchMerge } from "../outbox/input-guard.ts";
-import { markIfRepeated, receiveRepeatedMark } from "../outbox/repeated-calls.ts";
+import {
+  addOptions,
+  isRetry,
+  markIfRepeated,
+  receiveRepeatedMark,
+} from "../outbox/repeated-calls.ts";
 import type { Tx } from "../outbox/tx.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
@@ -53,7 +58,7 @@ function markErrorOrigin(error: unknown): never {
  * where Moleculer lets a caller read them.
  */
 function callWithOptions(
-  ownOptions: CallingOptions | undefined,
+  ownOptions: Pick<CallingOptions, "meta"> | undefined,
   newOptions: CallingOptions | undefined,
   call: (options: CallingOptions | undefined) => CallPromise,
 ): CallPromise {
@@ -107,14 +112,18 @@ export function joinOwnActions(service: Service): void {
     const callSeparately = guardCalls((_, params, options) => action(params, options));
     actions[name] = (params, options) => {
       const run = findRun(getScope().tx);
-      if (!run || run.hasSucceeded || (honoursKeys && hasOwnKey(options?.meta ?? {})))
+      const isKeyed = honoursKeys && hasOwnKey(options?.meta ?? {});
+      if (!run || run.hasSucceeded || isKeyed || isRetry(options))
         return callSeparately(`${service.fullName}.${name}`, params, options);
       const continued = continueBackgroundRun(options);
       // The cache must not get uncommitted data, and Moleculer's retry policy would write twice.
-      const meta = { ...continued?.meta, $cache: false };
-      const joined = { ...continued, meta, retries: 0, [JOINED_SCOPE]: getScope() };
+      const meta = { ...(continued?.ctx ?? continued)?.meta, $cache: false };
+      const added = { meta, retries: 0, [JOINED_SCOPE]: getScope() };
+      const joined = addOptions(continued, added);
       return run.nest(() =>
-        callWithOptions(options, joined, (newOptions) => action(params, newOptions)),
+        callWithOptions(options?.ctx ?? options, joined, (newOptions) =>
+          action(params, newOptions),
+        ),
       );
     };
   }

@@ -299,6 +299,7 @@ const createCounter = (name) => ({
   mixins: [outboxMixin(), idempotencyMixin()],
   actions: {
     add: runScript,
+    hidden: { visibility: "private", handler: runScript },
     touch: { repeatable: true, handler: runScript },
     forward: (ctx) => ctx.call(`${name}.add`, ctx.params),
     narrow: {
@@ -415,6 +416,57 @@ describe("an action that is called from a transaction or a handler", () => {
       await broker.call("far.add", { id: `after ${action}` }, { meta });
     },
   );
+
+  /** Runs `work` in a transaction of an action, and passes it that action's context. */
+  function callInTransaction(id, work) {
+    scripts.set(`outer ${id}`, (ctx) => {
+      // With the option `ctx`, Moleculer passes on that context's parameters.
+      ctx.params = { id };
+      return near.transaction(ctx, () => work(ctx));
+    });
+    return broker.call("near.add", { id: `outer ${id}` });
+  }
+
+  it.each(["near", "far"])(
+    "%s may only read if it is called with the option ctx, and the caller may still write",
+    async (service) => {
+      const id = `reused by ${service}`;
+      await expect(
+        callInTransaction(id, (ctx) => broker.call(`${service}.add`, {}, { ctx })),
+      ).rejects.toMatchObject({ code: "ACTION_NOT_REPEATABLE" });
+      await callInTransaction(id, async (ctx) => {
+        expect(await broker.call(`${service}.count`, {}, { ctx })).toBe(0);
+        await near.transaction(ctx, add(id));
+      });
+      expect([await count("near", id), await count("far", id)]).toEqual([1, 0]);
+    },
+  );
+
+  it("this.actions joins the transaction with the option ctx too", async () => {
+    const id = "reused by this.actions";
+    const join = (ctx) => near.actions.add({}, { ctx });
+    await expect(callInTransaction(id, (ctx) => join(ctx).then(fail))).rejects.toThrow(
+      "A hiccup.",
+    );
+    await callInTransaction(id, join);
+    expect(await count("near", id)).toBe(1);
+  });
+
+  it.each([
+    ["broker.call", (...args) => broker.call("far.add", ...args)],
+    ["this.actions", (...args) => near.actions.hidden(...args)],
+  ])("Moleculer retries %s with a key as often as the call allows", async (id, call) => {
+    let tries = 0;
+    scripts.set(id, () => {
+      tries++;
+      throw new Errors.MoleculerRetryableError("Busy.");
+    });
+    const options = { retries: 2, meta: { idempotencyKey: id } };
+    await expect(near.transaction(null, () => call({ id }, options))).rejects.toThrow(
+      "Busy.",
+    );
+    expect(tries).toBe(3);
+  });
 
   it("a handler whose call would write becomes a dead letter at its first attempt", async () => {
     await handle("rejected", (_, { ctx }) =>
