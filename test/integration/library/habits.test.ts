@@ -513,6 +513,23 @@ describe("an action that is called from a transaction or a handler", () => {
     expect(await count("near", "inherited key")).toBe(1);
   });
 
+  it("an action may still write after its transaction's call to another node has timed out", async () => {
+    const [id, released] = ["after a time-out", Promise.withResolvers()];
+    scripts.set("hanging", (ctx) => {
+      // The other node must not respond with a time-out of its own.
+      ctx.options.timeout = 0;
+      return released.promise;
+    });
+    scripts.set(id, async (ctx) => {
+      const options = { timeout: 1, retries: 0, fallbackResponse: "unknown" };
+      await near.transaction(ctx, () => ctx.call("far.add", { id: "hanging" }, options));
+      await near.transaction(ctx, add(id));
+    });
+    const meta = {};
+    await broker.call("near.add", { id }, { meta }).finally(released.resolve);
+    expect([await count("near", id), meta]).toEqual([1, {}]);
+  });
+
   it("calls under retry: false and from afterCommit may write", async () => {
     const call = () => broker.call("near.add", { id: "free" });
     await near.transaction(null, call, { retry: false });
