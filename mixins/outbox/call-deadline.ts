@@ -54,10 +54,6 @@ function getStartTime({ startHrTime }: Context): number {
   return performance.now() - seconds * 1e3 - nanoseconds / 1e6;
 }
 
-/** Returns true if the call may have waited in a bulkhead's queue, which can't be told from the time of its hooks. */
-const hasBulkhead = ({ action, broker }: Context): boolean =>
-  Boolean(action?.bulkhead?.enabled ?? broker.options.bulkhead?.enabled);
-
 function getCallerState(ctx: Context): CallState | undefined {
   const callerCtx = ctx.options?.parentCtx ?? getScope().ctx;
   return callerCtx && callerCtx !== ctx ? getState(callerCtx) : undefined;
@@ -66,7 +62,6 @@ function getCallerState(ctx: Context): CallState | undefined {
 const getParentState = (ctx: Context): CallState | undefined =>
   isFromOtherNode(ctx) ? undefined : getCallerState(ctx);
 
-/** The state is created at its first use, because an action's hooks may begin transactions before the action runs. */
 function getState(ctx: Context): CallState {
   let state = states.get(ctx);
   if (state) return state;
@@ -83,7 +78,7 @@ export const isRunningCall = (ctx: Context): boolean =>
 export function noteChange(ctx: Context | null | undefined): void {
   if (!ctx) return;
   getState(ctx).changes.count++;
-  // An `after` hook may change something when the action has already set this field.
+  // A fallback may change something when the action has already set this field.
   if (ctx.meta) delete (ctx.meta as UnchangedMeta).$unchanged;
 }
 
@@ -138,7 +133,7 @@ export const trackLocalAction =
     const [state, parent] = [getState(ctx), getParentState(ctx)];
     const { changes } = state;
     state.isRunning = true;
-    state.beganAt = hasBulkhead(ctx) ? performance.now() : getStartTime(ctx);
+    state.beganAt = performance.now();
     if (parent) parent.openCalls++;
     const end = <R>(result: R): R => {
       state.isRunning = false;

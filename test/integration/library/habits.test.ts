@@ -306,6 +306,12 @@ const createCounter = (name) => ({
       bulkhead: { enabled: true, concurrency: 1, maxQueueSize: 5 },
       handler: runScript,
     },
+    hooked: {
+      bulkhead: { enabled: true, concurrency: 1, maxQueueSize: 5 },
+      hooks: { before: runScript },
+      handler() {},
+    },
+    hookedAfter: { hooks: { after: runScript }, handler() {} },
     count: {
       cache: true,
       async handler(ctx) {
@@ -539,19 +545,44 @@ describe("an action that is called from a transaction or a handler", () => {
     expect(await count("near", "free")).toBe(2);
   });
 
-  it("a call that waits in a bulkhead behind a transaction's call may write", async () => {
-    const [entered, released] = [Promise.withResolvers(), Promise.withResolvers()];
-    scripts.set("blocking", () => entered.resolve() ?? released.promise);
-    const first = near.transaction(null, () =>
-      broker.call("near.narrow", { id: "blocking" }),
-    );
-    await entered.promise;
-    const second = broker.call("near.narrow", { id: "waiting" });
-    await nextTurn();
-    released.resolve();
-    await Promise.all([first, second]);
-    expect(await count("near", "waiting")).toBe(1);
-  });
+  it.each(["near.narrow", "near.hooked"])(
+    "a call of %s that waits in a bulkhead behind a transaction's call commits by itself",
+    async (action) => {
+      const [entered, released] = [Promise.withResolvers(), Promise.withResolvers()];
+      const id = `waiting for ${action}`;
+      scripts.set("blocking", () => entered.resolve() ?? released.promise);
+      const first = near.transaction(null, async () => {
+        await broker.call(action, { id: "blocking" });
+        await second.then(fail);
+      });
+      await entered.promise;
+      const second = broker.call(action, { id });
+      await nextTurn();
+      released.resolve();
+      await expect(first).rejects.toThrow("A hiccup.");
+      expect(await count("near", id)).toBe(1);
+    },
+  );
+
+  it.each(["hooked", "hookedAfter"])(
+    "the hook of %s may write only where its action may",
+    async (id) => {
+      scripts.set(id, function () {
+        return this.transaction(null, add(id));
+      });
+      for (const service of ["near", "far"])
+        await expect(
+          near.transaction(null, () => broker.call(`${service}.${id}`, { id })),
+        ).rejects.toMatchObject({ code: "ACTION_NOT_REPEATABLE" });
+      const join = () => near.actions[id]({ id });
+      await expect(near.transaction(null, () => join().then(fail))).rejects.toThrow(
+        "A hiccup.",
+      );
+      await near.transaction(null, join);
+      await broker.call(`far.${id}`, { id });
+      expect([await count("near", id), await count("far", id)]).toEqual([1, 1]);
+    },
+  );
 
   it("@moleculer/database and moleculer-db's own adapters can't write inside a transaction, but outside", async () => {
     // This is how @moleculer/database reaches its adapter.

@@ -17,17 +17,15 @@ const REJECTED = {
 /** The actions run functions of the tests, which are passed by their index. */
 const functions = [];
 const register = (run) => ({ index: functions.push(run) - 1 });
-const slowlyHooked = {
-  hooks: { before: (ctx) => void leave(ctx) },
-  handler: (ctx) => store(ctx, ctx.params.id),
-};
 const defineService = (name, mixins = [outboxMixin(), idempotencyMixin()]) => ({
   name,
   mixins,
   actions: {
     run: (ctx) => functions[ctx.params.index](ctx),
-    slowlyHooked,
-    queued: { ...slowlyHooked, bulkhead: { enabled: true } },
+    late: {
+      hooks: { before: (ctx) => void leave(ctx) },
+      handler: (ctx) => store(ctx, ctx.params.id),
+    },
     hooked: {
       hooks: { before: (ctx) => store(ctx, ctx.params.id) },
       handler: (ctx) => functions[ctx.params.index](ctx),
@@ -255,12 +253,16 @@ it("an action that has committed does not pass on a remote action's claim that n
   ).rejects.toMatchObject({ name: "RequestTimeoutError" });
 });
 
-it("an action commits after its slow hook, but not after it may have waited in a bulkhead", async () => {
+it("an action commits after its slow hook, but not after it has waited for its start", async () => {
   const [id, options] = [newId(), { timeout: TIMEOUT_S * 1_000 }];
-  await expect(broker.call("shop.queued", { id }, { ...options })).rejects.toMatchObject(
+  await expect(broker.call("shop.late", { id }, { ...options })).rejects.toMatchObject(
     REJECTED,
   );
-  await broker.call("shop.slowlyHooked", { id }, options);
+  const hookStart = performance.now() - (TIMEOUT_S - 1) * 1_000;
+  const clock = jest.spyOn(performance, "now").mockReturnValue(hookStart);
+  const slowlyHooked = broker.call("shop.late", { id }, options);
+  clock.mockRestore();
+  await slowlyHooked;
   expect(await isStored(id)).toBe(true);
 });
 
