@@ -30,7 +30,7 @@ interface CallState {
    * Counts the transactions and remote calls that may have changed something. A call shares this object with the local
    * actions that it calls.
    */
-  readonly changes: { count: number };
+  changes: { count: number };
   /** The number of running local actions that this call has called. */
   openCalls: number;
   isRunning: boolean;
@@ -65,9 +65,10 @@ const getParentState = (ctx: Context): CallState | undefined =>
 function getState(ctx: Context): CallState {
   let state = states.get(ctx);
   if (state) return state;
-  const changes = getParentState(ctx)?.changes ?? { count: 0 };
-  state = { changes, openCalls: 0, isRunning: false };
+  state = { changes: { count: 0 }, openCalls: 0, isRunning: false };
+  // The state is stored first, because inside a listener, the search for its emitter's caller leads back to the listener.
   states.set(ctx, state);
+  state.changes = getParentState(ctx)?.changes ?? state.changes;
   return state;
 }
 

@@ -338,9 +338,17 @@ const shared = await setUp(async (defer) => {
       },
     },
   };
+  const listener = {
+    name: "listener",
+    mixins: [outboxMixin()],
+    events: {
+      "count.wanted": runScript,
+      "count.forwarded": (ctx) => ctx.emit("count.wanted", ctx.params),
+    },
+  };
   await ground.start([createCounter("far")], {}, cluster);
   const broker = await ground.start(
-    [createCounter("near"), products, { name: "legacy", mixins: [DbService] }],
+    [createCounter("near"), products, listener, { name: "legacy", mixins: [DbService] }],
     {},
     { ...cluster, cacher: "Memory", retryPolicy: { enabled: true, delay: 1 } },
   );
@@ -534,6 +542,15 @@ describe("an action that is called from a transaction or a handler", () => {
     const meta = {};
     await broker.call("near.add", { id }, { meta }).finally(released.resolve);
     expect([await count("near", id), meta]).toEqual([1, {}]);
+  });
+
+  it("a listener can write if a handler or another listener has emitted its event", async () => {
+    await broker.emit("count.forwarded", { id: "from a listener" });
+    await handle("emit", (tx, { ctx }) =>
+      tx.afterCommit(() => ctx.emit("count.wanted", { id: "emitted" })),
+    );
+    await waitFor(() => count("listener", "emitted"), { message: "the listener" });
+    expect(await count("listener", "from a listener")).toBe(1);
   });
 
   it("calls under retry: false and from afterCommit may write", async () => {
