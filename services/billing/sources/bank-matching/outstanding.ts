@@ -78,9 +78,11 @@ async function loadManualItems(
       buildingId,
       isManual: true,
       way: { $in: ["transfer", "cheque"] },
-      ...(!withConfirmed && { transferId: null }),
       day: { $gte: since },
-      takenBack: 0,
+      // A receipt whose credit was returned later was still outstanding until the day of that credit.
+      ...(withConfirmed
+        ? { $or: [{ takenBack: 0 }, { returnedOn: { $exists: true } }] }
+        : { transferId: null, takenBack: 0 }),
     })
     .toArray();
   if (manualItems.length === 0) return [];
