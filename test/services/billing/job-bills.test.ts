@@ -219,6 +219,21 @@ describe("a debit that may pay an open bill", () => {
     expect(await balances()).toEqual({ outgoing: -amount, bank: amount });
   });
 
+  it.each(["open", "marked as paid"])(
+    "waits if it names a bill that is %s, although a debit without a reference has that bill's amount",
+    async (status) => {
+      const { bill, completeJob, importDebits } = await openHouseWithBill();
+      if (status !== "open") await bill.settle();
+      await completeJob();
+      const debits = await importDebits(
+        0,
+        `-300.00,Smith Gates,${IBAN},Invoice 18`,
+        `-294.00,Smith Gates,${IBAN},${bill.reference}`,
+      );
+      expect(debits[1]).toMatchObject({ amount: -29_400, status: "open" });
+    },
+  );
+
   it("raises no question if bills are paid with their references", async () => {
     const { bill, completeJob, importDebits } = await openHouseWithBill();
     const unpaid = await completeJob(12_000);

@@ -135,26 +135,24 @@ export async function matchBatch(
     questions: new Map(),
     collectEvidence,
   };
-  const book = (transfer: TransferDoc): Promise<void> => {
+  const payouts = await bookPayoutsOnStatement(tx, credits);
+  const book = async (transfer: TransferDoc): Promise<void> => {
+    const payoutId = payouts.get(transfer._id);
+    if (payoutId) return booker.ignore(transfer._id, { payoutId });
     const mentions = mentionsById.get(transfer._id);
     return mentions ? bookCredit(batch, transfer, mentions) : bookDebit(batch, transfer);
   };
-  const payouts = await bookPayoutsOnStatement(tx, credits);
   // A debit with a bill's reference comes first, so that one with only the provider's IBAN can't take its bill.
   const { referenced = [], others = [] } = Object.groupBy(
     unbookedTransfers,
     ({ amount, text }) =>
       amount < 0 && listBillReferences(text).length > 0 ? "referenced" : "others",
   );
-  for (const transfer of [...referenced, ...others]) {
-    const payoutId = payouts.get(transfer._id);
-    if (payoutId) booker.ignore(transfer._id, { payoutId });
-    else await book(transfer);
-  }
-  // Try these again, because a later transfer may have claimed the record or the bill that caused the doubt.
-  for (const transfer of [...batch.questions.keys()]) {
-    batch.questions.delete(transfer);
-    await book(transfer);
+  for (const group of [referenced, others]) {
+    for (const transfer of group) await book(transfer);
+    // Try these again, because a later transfer of the group may have claimed the record or bill that caused the doubt.
+    for (const transfer of group)
+      if (batch.questions.delete(transfer)) await book(transfer);
   }
   for (const [transfer, held] of batch.questions) {
     const isReversalElsewhere = listCopies(transfer).some(({ pairId }) => pairId);
