@@ -365,6 +365,44 @@ describe("payments that a manager recorded manually", () => {
     expect(await balances()).toMatchObject({ bank: 7_500, receivable: -2_500 });
   });
 
+  it.each(["in order", "backwards", "together"])(
+    "a returned credit takes back the receipt that was recorded for it (files imported %s)",
+    async (order) => {
+      const { id: buildingId, charge, upload, balances } = await openHouse();
+      const { id: invoiceId, reference: text } = await charge(2_500);
+      const { id } = await call("billing.createReceipt", { id: invoiceId, ...receipt });
+      const both = [
+        entry(25, { day: "2026-03-04", text }),
+        entry(-25, { day: "2026-03-09", text, more: REVERSED }),
+      ];
+      if (order === "together") await upload(...both);
+      else
+        for (const file of order === "in order" ? both : both.reverse())
+          await upload(file);
+      expect(await balances()).toEqual({ receivable: 2_500, revenue: -2_500 });
+      const check = (until) => call("billing.checkPeriod", { id: buildingId, until });
+      expect((await check("2026-03-31")).bank.outstanding).toEqual([]);
+      expect((await check("2026-03-03")).bank.outstanding).toMatchObject([{ id }]);
+    },
+  );
+
+  it("a reversal waits together with a credit that may be an outstanding receipt", async () => {
+    const { charge, upload, balances } = await openHouse();
+    const { id: invoiceId, reference: text } = await charge(2_500);
+    const { id } = await call("billing.createReceipt", { id: invoiceId, ...receipt });
+    const [credit, debit] = await upload(
+      entry(25, { day: "2026-03-20", text }),
+      entry(-25, { day: "2026-03-23", text, more: REVERSED }),
+    );
+    expect([credit, debit]).toMatchObject([
+      { status: "open", held: "recorded" },
+      { status: "open", held: "reversal" },
+    ]);
+    await call("billing.confirmTransfer", { id: credit.id, recordedIds: [id] });
+    await call("billing.returnTransfer", { id: debit.id, creditId: credit.id });
+    expect(await balances()).toEqual({ receivable: 2_500, revenue: -2_500 });
+  });
+
   it("a credit replaces a receipt with another amount, also in a closed month", async () => {
     const { id: buildingId, charge, upload, balances } = await openHouse();
     const invoice = await charge(2_500);

@@ -198,7 +198,9 @@ export async function matchReversalBatch(
       debit,
       candidates.map(({ _id }) => booker.transfers.get(_id)),
     );
-    if (credit) await bookReturn(booker, debit._id, credit._id);
+    // A manager first decides whether the credit is a receipt, which would otherwise stay booked.
+    const mayBeReceipt = credit?.status === "open" && credit.held === "recorded";
+    if (credit && !mayBeReceipt) await bookReturn(booker, debit._id, credit._id);
   }
   await saveDecisions(booker);
   return debits[BATCH_SIZE - 1]?._id;

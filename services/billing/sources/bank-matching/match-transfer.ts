@@ -59,8 +59,11 @@ export async function bookCredit(
   const { booker, settings } = batch;
   const { accountBook } = booker;
   const { _id, amount, currency, held } = credit;
-  if (held || mentions.mentionsOtherBuilding)
-    return booker.leaveOpen(_id, held ?? "elsewhere");
+  const leaveOpen = (reason: TransferDoc["held"]) =>
+    booker.leaveOpen(_id, held ?? reason);
+  // A credit that its own file reverses pays nothing, but may still be a receipt, which the reversal must take back.
+  if ((held && held !== "reversed") || mentions.mentionsOtherBuilding)
+    return leaveOpen("elsewhere");
   const namedInvoices = mentions.ownInvoices.map((invoice) =>
     accountBook.getDebt(invoice._id),
   );
@@ -69,11 +72,11 @@ export async function bookCredit(
     return booker.leaveOpen(_id);
   const evidence = batch.collectEvidence(credit, mentions);
   const matchResult = identifyPayer(evidence);
-  if (matchResult === "conflict") return booker.leaveOpen(_id, matchResult);
+  if (matchResult === "conflict") return leaveOpen(matchResult);
   const candidateIds =
     matchResult === "unknown" ? evidence.byIban : matchResult.accountIds;
   if (candidateIds.some((id) => !accountBook.accounts.find(id)))
-    return booker.leaveOpen(_id, "elsewhere");
+    return leaveOpen("elsewhere");
   if (matchResult === "unknown") return holdUnknownCredit(batch, credit, evidence);
   const { accountIds, isSure } = matchResult;
   const debts = (batch.debts.get(accountIds[0]) ?? [])
@@ -86,9 +89,8 @@ export async function bookCredit(
     namedInvoices,
   });
   if (record === "recorded") return ask(batch, credit, record);
-  return record
-    ? confirmRecord(batch, credit, record)
-    : assign(booker, _id, parts, isSure);
+  if (record) return confirmRecord(batch, credit, record);
+  return held ? booker.leaveOpen(_id) : assign(booker, _id, parts, isSure);
 }
 
 /**
