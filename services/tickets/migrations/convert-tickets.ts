@@ -4,6 +4,7 @@ import type { Logger } from "#backbone";
 import { dropIndexes, upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
 import { UNASSIGNED } from "../desk/desk.ts";
 import { UNFINISHED_STATUSES } from "../desk/indexes.ts";
+import { history } from "../history.ts";
 import { tickets } from "../repository.ts";
 import { DEFAULT_TARGET_HOURS } from "../sla.ts";
 
@@ -56,7 +57,10 @@ export async function convertTickets(
   await dropIndexes(tickets(db), ["buildingId_1_status_1__id_-1"]);
 }
 
-/** Gives duplicates the assignee that their main ticket got after the merge. */
+/**
+ * Gives duplicates the assignee that their main ticket got after the merge. A duplicate that was assigned later than its
+ * main ticket keeps its own assignee, who gets it when it becomes separate again.
+ */
 async function copyAssignees(db: Db): Promise<void> {
   const status = { $in: UNFINISHED_STATUSES };
   const mainIds = await tickets(db).distinct(
@@ -65,12 +69,23 @@ async function copyAssignees(db: Db): Promise<void> {
     WITHOUT_DEADLINE,
   );
   const filter = { _id: { $in: mainIds }, assigneeId: { $ne: null } };
-  for await (const { _id, assigneeId } of tickets(db).find(filter, WITHOUT_DEADLINE))
-    await tickets(db).updateMany(
-      { "mergedInto.id": _id, status, assigneeId: { $ne: assigneeId } },
-      {
-        $set: { assigneeId, "desk.assignee": assigneeId ?? UNASSIGNED },
-        $inc: { version: 1 },
-      },
-    );
+  for await (const { _id, assigneeId } of tickets(db).find(filter, WITHOUT_DEADLINE)) {
+    const duplicates = await tickets(db)
+      .find({ "mergedInto.id": _id, status, assigneeId: { $ne: assigneeId } })
+      .toArray();
+    for (const { _id: duplicateId, version } of duplicates) {
+      const lastAssignment = await history(db).findOne(
+        { ticketId: { $in: [_id, duplicateId] }, "changes.field": "assigneeId" },
+        { sort: { _id: -1 } },
+      );
+      if (lastAssignment?.ticketId === duplicateId) continue;
+      await tickets(db).updateOne(
+        { _id: duplicateId, version },
+        {
+          $set: { assigneeId, "desk.assignee": assigneeId ?? UNASSIGNED },
+          $inc: { version: 1 },
+        },
+      );
+    }
+  }
 }

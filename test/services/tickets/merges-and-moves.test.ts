@@ -111,6 +111,29 @@ describe("the assignee of a duplicate", () => {
       visitAt,
     });
   });
+
+  it.each([
+    ["is kept by the migration if it was chosen after", ["main", "duplicate"]],
+    ["is replaced by the migration if it was chosen before", ["duplicate", "main"]],
+  ])("%s the main ticket's", async (_, order) => {
+    const group = await mergeTwo();
+    const assigneeIds = { main: newId(), duplicate: newId() };
+    const { id } = group.duplicate;
+    const entries = tickets.db.collection("history");
+    for (const name of order)
+      await staff("tickets.assign", {
+        id: group[name].id,
+        assigneeId: assigneeIds[name],
+      });
+    // Releases up to 1.9.0 did not pass an assignment on to the duplicates.
+    await stored.updateOne({ _id: id }, { $set: { assigneeId: assigneeIds.duplicate } });
+    await entries.deleteMany({ ticketId: id, "changes.to": assigneeIds.main });
+    await migrate(tickets.broker.backbone, "tickets", convertTickets);
+    expect(await group.duplicate.step("in_progress")).toMatchObject({
+      mergedInto: null,
+      assigneeId: assigneeIds[order[1]],
+    });
+  });
 });
 
 describe("a reply that was copied to duplicates", () => {
