@@ -5,7 +5,12 @@ import type { Channel, ExternalChannel } from "./channels/schemas.ts";
 import { DeliverySchema } from "./schemas.ts";
 import type { NotificationStatus } from "./states.ts";
 import { render } from "./templates/render.ts";
-import { ALERT_TEMPLATES, TEMPLATES, type Template } from "./templates/templates.ts";
+import {
+  ALERT_TEMPLATES,
+  TEMPLATE_NAMES,
+  TEMPLATES,
+  type Template,
+} from "./templates/templates.ts";
 
 /**
  * The object that a notification is about, such as a ticket. A client opens it when the user selects the notification.
@@ -116,6 +121,13 @@ export interface ReaderLocale {
   locale: string;
   timeZone: string;
 }
+
+/**
+ * Matches the in-app notifications of a user that this node can render. During an upgrade, a node of a later release may
+ * have stored one with a new template, which stays unread until such a node shows it.
+ */
+export const buildInAppFilter = (userId: string) =>
+  ({ userId, channel: "in_app", template: { $in: TEMPLATE_NAMES } }) as const;
 
 export const viewNotification =
   ({ locale, timeZone }: ReaderLocale) =>

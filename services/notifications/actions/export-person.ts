@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { viewDelivery, viewNotification } from "../model.ts";
+import { buildInAppFilter, viewDelivery, viewNotification } from "../model.ts";
 import { viewSubscription } from "../preferences/push-subscription.ts";
 import { loadReachability, viewPreferences } from "../preferences/view.ts";
 import {
@@ -16,7 +16,7 @@ export const exportPerson = implement(
   async ({ params: { userId }, store: { db } }) => {
     const [inAppNotifications, preferences, reachability, devices, storedDeliveries] =
       await Promise.all([
-        notifications(db).find({ userId, channel: "in_app" }, oldestFirst).toArray(),
+        notifications(db).find(buildInAppFilter(userId), oldestFirst).toArray(),
         userPreferences(db).findOne({ _id: userId }),
         loadReachability(db, userId),
         pushSubscriptions(db).find({ userId }, oldestFirst).toArray(),

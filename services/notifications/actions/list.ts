@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { viewNotification } from "../model.ts";
+import { buildInAppFilter, viewNotification } from "../model.ts";
 import { loadReaderLocale } from "../repository.ts";
 
 export const list = implement(
@@ -10,12 +10,7 @@ export const list = implement(
       unread === undefined ? {} : { readAt: unread ? null : { $ne: null } };
     const view = viewNotification(await loadReaderLocale(store.db, actor.userId));
     return reads.page(
-      {
-        userId: actor.userId,
-        channel: "in_app",
-        blank: { $exists: false },
-        ...readFilter,
-      },
+      { ...buildInAppFilter(actor.userId), blank: { $exists: false }, ...readFilter },
       params,
       view,
     );

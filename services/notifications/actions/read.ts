@@ -3,20 +3,20 @@ import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { type NotificationDoc, viewNotification } from "../model.ts";
+import { buildInAppFilter, type NotificationDoc, viewNotification } from "../model.ts";
 import { loadReaderLocale, notifications } from "../repository.ts";
 import type { UnreadSubjectSchema } from "../schemas.ts";
-import { ALERT_TEMPLATES } from "../templates/templates.ts";
+import { ALERT_TEMPLATES, TEMPLATE_NAMES } from "../templates/templates.ts";
 
 /** Counting stops at this number, because badges show no higher number and counting further would be slow. */
 const MAX_UNREAD_COUNT = 999;
 
 const buildUnreadFilter = (userId: string) =>
-  ({ userId, channel: "in_app", readAt: null, blank: { $exists: false } }) as const;
+  ({ ...buildInAppFilter(userId), readAt: null, blank: { $exists: false } }) as const;
 
 const buildSubjectsFilter = (userId: string): Filter<NotificationDoc> => ({
   ...buildUnreadFilter(userId),
-  template: { $nin: [...ALERT_TEMPLATES] },
+  template: { $in: TEMPLATE_NAMES, $nin: [...ALERT_TEMPLATES] },
   subject: { $ne: null },
 });
 
@@ -56,11 +56,7 @@ export const listUnreadSubjects = implement(
 export const read = implement("notifications.read", async ({ params, actor, store }) => {
   const view = viewNotification(await loadReaderLocale(store.db, actor.userId));
   return store.inTransaction(async (tx) => {
-    const ownFilter = {
-      _id: params.id,
-      userId: actor.userId,
-      channel: "in_app" as const,
-    };
+    const ownFilter = { _id: params.id, ...buildInAppFilter(actor.userId) };
     const doc = await notifications(tx).findOne(ownFilter);
     if (!doc) throw new NotFoundError("The notification");
     const changes = {

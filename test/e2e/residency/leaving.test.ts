@@ -69,10 +69,11 @@ const preview = (query: object, who = max) =>
   call(who, "GET", `/leaving-preview?${new URLSearchParams({ ...query })}`);
 const countKinds = (groups) =>
   Object.fromEntries(groups.map(({ kind, count }) => [kind, count]));
-const listNotices = async (template: string) =>
-  (await call(max, "GET", "/notifications?limit=100")).items
-    .filter((notice) => notice.template === template)
-    .map(({ body }) => body);
+/** Returns the main paragraph of each e-mail to the manager whose subject matches. */
+const listMails = async (subject: RegExp) =>
+  (await call(admin, "GET", `/ops/deliveries?to=${max.email}&limit=100`)).items
+    .filter((mail) => subject.test(mail.subject))
+    .map(({ text }) => text.split("\n\n")[3]);
 
 describe("a caretaker who is removed", () => {
   it("loses his planned term, his booking and his ticket, as the preview says", async () => {
@@ -211,7 +212,7 @@ describe("a household", () => {
     });
     const questions = await listQuestions(unitId);
     expect(questions).toMatchObject([{ kind: "left_behind", name: "Partner" }]);
-    expect(await listNotices("household_to_decide")).toHaveLength(1);
+    expect(await listMails(/^Does the household stay/)).toHaveLength(1);
     await call(max, "DELETE", `/units/${unitId}/sale-questions/${questions[0].id}`);
     expect(await listQuestions(unitId)).toEqual([]);
   });
@@ -336,7 +337,7 @@ it("an upgrade ends the terms and bookings of removed people, and asks the manag
     "confirmed",
   ]);
   // The product runs its migrations again after 30 seconds, and may then have asked about another test's deputy.
-  const notices = (await listNotices("access_checked")).filter(
+  const notices = (await listMails(/^Access was checked/)).filter(
     (body) => body.split("-")[0] in people,
   );
   expect(notices.sort()).toEqual([

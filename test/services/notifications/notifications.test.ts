@@ -53,6 +53,28 @@ it("notifies a new resident once, even if the event is delivered twice", async (
   expect(await listUnread()).toMatchObject([{ type: "residency" }]);
 });
 
+it("leaves out a notification with a later release's template, and keeps it unread", async () => {
+  const { asAnn, listUnread } = await welcome();
+  const stored = notifications.db.collection("notifications");
+  const known = await stored.findOne({ _id: (await listUnread())[0].id });
+  const readAll = async () => [
+    await asAnn("notifications.list", {}),
+    await asAnn("notifications.countUnread", {}),
+    await asAnn("notifications.listUnreadSubjects", {}),
+    (await notifications.call("notifications.exportPerson", { userId: known.userId }))
+      .notifications,
+  ];
+  const before = await readAll();
+  const [id, subject] = [newId(), { type: "parcel", id: newId() }];
+  await stored.insertOne({ ...known, _id: id, key: id, template: "later", subject });
+  expect(await readAll()).toEqual(before);
+  await expect(asAnn("notifications.read", { id })).rejects.toMatchObject({
+    code: "NOT_FOUND",
+  });
+  await asAnn("notifications.readAll", {});
+  expect(await stored.findOne({ _id: id })).toMatchObject({ readAt: null });
+});
+
 it("only the recipient can mark a notification as read", async () => {
   const { asAnn, listUnread } = await welcome();
   const [{ id }] = await listUnread();
