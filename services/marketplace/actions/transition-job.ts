@@ -49,13 +49,12 @@ export const answerJobDispute = implement(
   async (context) => {
     const { params, actor, ifMatch, store } = context;
     const { id, text } = params;
-    const job = await inSerialTransaction(store, id, async (tx) => {
+    return inSerialTransaction(store, id, async (tx) => {
       const before = await loadForChange(tx, JOB, { id, actor, ifMatch }, canSee);
       const after = answerDispute(before, text, actor, tx.now);
       await overwrite(tx, jobs, after);
-      return after;
+      return viewJob(after, actor);
     });
-    return viewJob(job, actor);
   },
 );
 

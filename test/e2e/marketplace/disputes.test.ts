@@ -57,15 +57,22 @@ it("a decision in part refunds its amount, tells the provider, keeps both sides'
   const [account] = (await read(olga, "/payer-accounts")).items;
   const readStatement = () => read(olga, `/payer-accounts/${account.id}/statement`);
   expect(await readStatement()).toMatchObject({ closing: -19_000, reserved: 20_000 });
-  const answer = (person) =>
-    rest.as(person).post(`/jobs/${job.id}/answer`, { text: "They were locked." });
+  const answer = (person, key: string = crypto.randomUUID()) =>
+    rest
+      .as(person)
+      .post(
+        `/jobs/${job.id}/answer`,
+        { text: "They were locked." },
+        { "idempotency-key": key },
+      );
   await market.ok(200, market.step(pat, job.id, "delivered"));
   expect(await code(decide(job, 6_000, olga))).toBe("422 PARTIAL_REFUND_INVALID");
   await market.ok(200, market.step(olga, job.id, "completed"));
   await clock.advance(0);
   await market.ok(200, market.step(olga, job.id, "disputed", "Two are dirty."));
   expect(await code(answer(olga))).toBe("409 NO_DISPUTE_TO_ANSWER");
-  await market.ok(200, answer(pat));
+  const answered = await market.ok(200, answer(pat, "same"));
+  expect(await market.ok(200, answer(pat, "same"))).toEqual(answered);
   expect((await read(manager, "/start")).work).toContainEqual(
     expect.objectContaining({ kind: "disputes", count: 1 }),
   );
