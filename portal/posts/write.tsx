@@ -25,7 +25,12 @@ export default function NewPost(): VNode {
     const { id } = await api.post("/posts", {
       body: { buildingId, ...content },
       amend: {
-        send({ id, files }) {
+        async send({ id }) {
+          // The post is read again, because an earlier attempt to save the edit may have changed its files.
+          const { files } = await api.get("/posts/{id}", { path: { id } });
+          for (const file of files)
+            if (!content.fileIds?.includes(file.id))
+              await api.delete("/files/{id}", { path: { id: file.id } });
           // An edit adds its files to those that the post has.
           const added = content.fileIds?.filter(
             (fileId) => !files.some((file) => file.id === fileId),

@@ -293,18 +293,26 @@ describeInChromium("a lost response", () => {
     expect(server.executed).toBe(3);
   });
 
-  it("the edit of a post is saved in the post that has arrived", async () => {
+  it("the edit of a post is saved in the post that has arrived, without the photo that she has removed", async () => {
     const { page, server } = await open(bob, "/posts/new", "/posts");
     await page.locator("[name=title]").fill("Party");
     await page.locator("[name=body]").fill("On Friday");
+    const photos = page.getByLabel("Add photos");
+    await photos.setInputFiles([image("private.png"), image("kept.png")]);
+    await button(page, "Remove kept.png").waitFor();
     await lose(page);
     server.isLosing = false;
+    await button(page, "Remove private.png").click();
+    await photos.setInputFiles(image("added.png"));
+    await button(page, "Remove added.png").waitFor();
     await page.locator("[name=body]").fill("On Saturday");
     await send(page);
     await button(page, "Save my change").click();
     await page.getByRole("heading", { name: "Party" }).waitFor();
     await sees(page, "On Saturday");
     expect(server.executed).toBe(1);
+    const { body } = await rest.as(bob).get(`/posts/${page.url().split("/").at(-1)}`);
+    expect(body.files).toMatchObject([{ name: "kept.png" }, { name: "added.png" }]);
   });
 
   it("another hour doesn't become a second booking, also after a reload", async () => {
