@@ -3,6 +3,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { api, type Input, type ResponseBody } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { formatDateTime, formatDay } from "../language/format.ts";
+import { inBuilding } from "../shell/address.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { t as ticketWords } from "../tickets/words.ts";
 import type { FormValues } from "../ui/form.tsx";
@@ -13,6 +14,7 @@ import { roles, t } from "./words.ts";
 
 type Preview = ResponseBody<"get", "/leaving-preview">;
 type Group = Preview["ends"][number];
+type Item = Group["items"][number];
 type Query = NonNullable<Input<"get", "/leaving-preview">["query"]>;
 
 interface Props extends Query {
@@ -61,17 +63,26 @@ function Groups(props: {
   isEnding?: boolean;
 }): VNode | null {
   const { buildings } = usePerson();
-  function describe({ kind, items, count }: Group): string {
-    const texts = items.flatMap(({ title, at, buildingId }) => {
-      const zone = buildings.find(({ id }) => id === buildingId)?.timeZone;
-      if (kind === "role") return roles[title ?? ""] ?? [];
-      if (!title) return at ? t.until({ day: formatDay(at, zone) }) : [];
-      return at ? `${title} (${formatDateTime(at, zone)})` : title;
-    });
-    return [
-      ...new Set(texts),
-      ...(texts.length > 0 && count > items.length ? ["…"] : []),
-    ].join("; ");
+  function describe(kind: Group["kind"], { title, at, buildingId }: Item): string {
+    const zone = buildings.find(({ id }) => id === buildingId)?.timeZone;
+    if (kind === "role") return roles[title ?? ""] ?? "";
+    if (!title) return at ? t.until({ day: formatDay(at, zone) }) : "";
+    return at ? `${title} (${formatDateTime(at, zone)})` : title;
+  }
+  function renderItems({ kind, items, count }: Group): ComponentChildren[] {
+    const lines = new Map<string, ComponentChildren>();
+    for (const item of items) {
+      const text = describe(kind, item);
+      const href = inBuilding(item.buildingId, `/app/tickets/${item.id}`);
+      if (text && kind === "ticket") lines.set(href, <a href={href}>{text}</a>);
+      else if (text) lines.set(text, text);
+    }
+    if (lines.size > 0 && count > items.length) lines.set("…", "…");
+    return [...lines].map(([key, line]) => (
+      <div key={key} class="small text-body-secondary text-break py-1">
+        {line}
+      </div>
+    ));
   }
   if (props.groups.length === 0) return null;
   return (
@@ -83,7 +94,7 @@ function Groups(props: {
             {group.kind === "ticket" && props.isEnding
               ? ticketWords.losesAssignee(group)
               : t.holdings(group)}
-            <div class="small text-body-secondary text-break">{describe(group)}</div>
+            {renderItems(group)}
           </li>
         ))}
       </ul>

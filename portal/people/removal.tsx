@@ -3,9 +3,11 @@
  * these counts along. The API rejects the removal if the counts have changed in the meantime.
  */
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
 import { formatDay } from "../language/format.ts";
+import { getToday } from "../language/period.ts";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
@@ -37,23 +39,37 @@ export function RemoveFlat({ id, lastDay }: FlatProps): VNode {
       explain={explain}
       onSubmit={remove}
     >
+      <RemovalFields id={id} lastDay={lastDay} />
+    </DialogButton>
+  );
+}
+
+function RemovalFields({ id, lastDay }: FlatProps): VNode {
+  const [day, setDay] = useState(lastDay ?? "");
+  const today = getToday(usePerson().building?.timeZone);
+  return (
+    <>
       <p>{t.removeFlatHelp({ hasFees: installed.billing })}</p>
       {installed.billing && (
         <>
           <p>{t.removeFlatShare}</p>
           <p>{t.removeFlatIssued}</p>
-          <Field
-            name="lastDay"
-            label={t.feesUntil}
-            help={t.feesUntilHelp}
-            type="date"
-            initial={lastDay ?? undefined}
-            optional
-          />
+          <div
+            onInputCapture={({ target }) => setDay((target as HTMLInputElement).value)}
+          >
+            <Field
+              name="lastDay"
+              label={t.feesUntil}
+              help={t.feesUntilHelp}
+              type="date"
+              initial={lastDay ?? undefined}
+              optional
+            />
+          </div>
         </>
       )}
-      <LeavingPreview way="unit_retirement" id={id} />
-    </DialogButton>
+      <LeavingPreview way="unit_retirement" id={id} on={day >= today ? day : undefined} />
+    </>
   );
 }
 

@@ -269,18 +269,35 @@ describeInChromium("adding people to a building", () => {
     await rest.as(manager).call("PUT", `${building}/staff/${rita.id}`, { role: "staff" });
     const term = { userId: rita.id, buildingIds: [buildingId], to: `${day}T12:00:00Z` };
     await post("/deputies", term);
+    for (const [title, visitAt] of [["Lamp"], ["Door", `${day}T09:00:00Z`]]) {
+      const report = { unitId: flat.id, category: "other", title, description: title };
+      const path = `/tickets/${(await post("/tickets", report)).id}`;
+      await rest.settled();
+      await post(`${path}/assign`, { assigneeId: rita.id });
+      if (visitAt) await rest.ok(200, rest.as(manager).patch(path, { visitAt }));
+    }
 
     const office = await logIn(manager, "/app/people/staff", { viewport: DESK });
     const dialog = office.getByRole("dialog");
     await button(row(office, "Caretaker").filter({ hasText: "Rita" }), "Remove").click();
     await dialog.getByText("Times as deputy: 1").waitFor();
     await dialog.getByText("This stays").waitFor();
+    expect(await dialog.locator("a[href*='/tickets/']").allTextContents()).toEqual([
+      expect.stringMatching(/^Door \(/),
+      "Lamp",
+    ]);
     await look(office, "remove-deputy-caretaker");
     await button(dialog, "Remove").click();
     await office.getByText("Name a deputy before you go").waitFor();
 
     await post("/deputies", term);
     await office.setViewportSize({ width: 390, height: 664 });
+    await office.goto(`${rest.url}/app/people/${buildingId}/${flat.id}`);
+    await button(office, "Remove the flat").click();
+    await dialog.getByText("Bookings: 1").waitFor();
+    await dialog.locator("[name=lastDay]").fill(day);
+    await dialog.getByText("Bookings: 1").waitFor({ state: "detached" });
+
     await office.goto(`${rest.url}/app/residencies/${id}`);
     await button(office, "Record a move-out").click();
     await dialog.getByLabel("No, stays a deputy").waitFor();

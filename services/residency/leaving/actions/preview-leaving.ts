@@ -19,11 +19,17 @@ const LISTERS = {
   integrations: "integrations.listHoldings",
 } as const;
 
-/** Groups the items by kind. An item that is in several buildings, such as an API key, counts once. */
+const toTime = ({ at }: Item): number => (at ? Date.parse(at) : Number.MAX_VALUE);
+
+/**
+ * Groups the items by kind, with the earliest first, so that a long list still has the next visits. An item that is in
+ * several buildings, such as an API key, counts once.
+ */
 const groupByKind = (items: readonly Item[]) =>
   [...Map.groupBy(items, ({ kind }) => kind)].map(([kind, ofKind]) => {
     const byId = Map.groupBy(ofKind, (item) => (kind === "role" ? item : item.id));
     const merged = [...byId.values()].map((parts): Item => Object.assign({}, ...parts));
+    merged.sort((a, b) => toTime(a) - toTime(b));
     return { kind, count: merged.length, items: merged.slice(0, MAX_LISTED_ITEMS) };
   });
 
