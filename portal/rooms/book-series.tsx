@@ -76,10 +76,11 @@ export function BookSeries(props: {
   async function book(): Promise<void> {
     const skipConflicts = conflicts.length > 0;
     try {
-      const { id, bookings } = await api.post("/booking-series", {
+      const { id, bookings, skipped } = await api.post("/booking-series", {
         body: { ...booking, every: "week", count: dates.length, skipConflicts },
       });
-      showToast(t.seriesBooked({ count: bookings.length, total: dates.length }));
+      const count = bookings.length;
+      showToast(t.seriesBooked({ count, total: count + skipped.length }));
       if (onBooked) onBooked();
       else route(`/app/booking-series/${id}`);
     } catch (error) {
