@@ -6,6 +6,7 @@ import {
   type Choice,
   needsNotice,
   SubmissionNotice,
+  scrollIntoView,
   showArrived,
 } from "./submission-notice.tsx";
 
@@ -27,10 +28,6 @@ interface Props {
   explain?: Explanations;
   children: ComponentChildren;
 }
-
-/** Scrolls an error message into view. On a phone, the tab bar could otherwise hide a message below the last button. */
-const scrollIntoView = (element: HTMLElement | null): void =>
-  element?.scrollIntoView({ block: "nearest" });
 
 /**
  * A button that sends requests. While they run, it shows a spinner and ignores further clicks. An error is shown below

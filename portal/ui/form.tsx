@@ -9,6 +9,7 @@ import { dropDraft } from "./drafts.ts";
 import { ConflictNotice, RestoredNotice } from "./edit-notices.tsx";
 import { type Edits, findConflicts } from "./edits.ts";
 import { clearBlankFields, markRejectedFields } from "./field-error.tsx";
+import { lockFields, unlockFields } from "./lock-fields.ts";
 import { readFormData } from "./number-field.tsx";
 import type { Explanations } from "./problem.tsx";
 import { hideWhenRetired } from "./retired.tsx";
@@ -122,9 +123,12 @@ function ShownForm(props: FormProps): VNode {
     values: FormValues,
     snapshot: Snapshot,
   ): Promise<void> {
+    // A reply and an edit keep what is typed meanwhile, but any other draft ends with its submission.
+    if (draft && !props.resetsOnSuccess && !props.isEditing) lockFields(form);
     try {
       await latestProps.current.onSubmit(values);
     } catch (error) {
+      unlockFields(form);
       markRejectedFields(form, error);
       const isEdited = error instanceof SubmissionError && error.reason === "edited";
       if (!isEdited || !props.resetsOnSuccess) throw error;
@@ -165,6 +169,7 @@ function ShownForm(props: FormProps): VNode {
       },
     });
     if (!hasArrived || !submittedEdits) return;
+    unlockFields(form);
     edits.markSaved(submittedEdits);
     props.onDone?.();
   }

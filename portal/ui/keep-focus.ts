@@ -10,7 +10,8 @@ interface Place {
   previous: Element | null;
 }
 
-const TEXT_FIELD = "textarea, input:not([type=checkbox], [type=radio], [type=file])";
+export const TEXT_FIELD =
+  "textarea, input:not([type=checkbox], [type=radio], [type=file])";
 
 /** Returns whether the user is in the middle of a text, which nothing may interrupt. */
 export const isUserTyping = (): boolean =>

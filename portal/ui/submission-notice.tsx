@@ -15,6 +15,10 @@ export const showArrived = (): void => showToast(t.arrived);
 export const needsNotice = ({ state }: Action): boolean =>
   state === "unknown" || state === "edited" || state === "expired";
 
+/** Scrolls a message into view. On a phone, the tab bar could otherwise hide it and its buttons. */
+export const scrollIntoView = (element: HTMLElement | null): void =>
+  element?.scrollIntoView({ block: "nearest" });
+
 interface Props {
   action: Action;
   explain?: Explanations | undefined;
@@ -69,6 +73,7 @@ const Notice = (props: {
   <div
     class="alert alert-warning d-flex flex-wrap align-items-center gap-2 py-2"
     role="alert"
+    ref={scrollIntoView}
   >
     <span class="me-auto">{props.text}</span>
     {props.quote && (

@@ -385,6 +385,27 @@ describeInChromium("a lost response", () => {
 });
 
 describeInChromium("a draft", () => {
+  it("of a new ticket takes no input that its success would drop, and takes input again after a failure", async () => {
+    const { page } = await open(olga, "/tickets/new", "/nothing");
+    const response = Promise.withResolvers<void>();
+    await page.route("**/api/v1/tickets", (request) =>
+      response.promise.then(() => request.abort()),
+    );
+    const title = page.locator("[name=title]");
+    await title.fill("The lift jerks");
+    await send(page);
+    await title.pressSequentially(" and smells of gas");
+    expect(await title.inputValue()).toBe("The lift jerks");
+    expect(await page.locator("[name=urgency][value=yes]").isDisabled()).toBe(true);
+    response.resolve();
+    await sees(page, UNKNOWN);
+    const submit = await button(page, "Send ticket").boundingBox();
+    const tabs = await page.locator(".tabs").boundingBox();
+    expect(submit.y + submit.height).toBeLessThan(tabs.y);
+    await title.fill("The lift is stuck");
+    await page.locator("[name=urgency][value=yes]").check();
+  });
+
   it("stays when the portal reloads for a new release at the next navigation", async () => {
     const { page } = await open(olga, "/tickets/new", "/nothing");
     await page.locator("[name=title]").fill("The lift is stuck");
