@@ -10,6 +10,10 @@ import { runDetached } from "../../base/util/process/async-context.ts";
 import type { BackgroundSlots } from "../../base/util/process/background-slots.ts";
 import type { CallDeadline } from "../call-deadline.ts";
 
+/** How long an item waits for others with which it has nothing in common, before it starts without them. */
+const OVERTAKE_AFTER_MS = 200;
+const NEVER = Number.POSITIVE_INFINITY;
+
 export interface QueueItem {
   /** If the item is too late for its caller, it is rejected instead of committed. */
   readonly deadline?: CallDeadline | undefined;
@@ -27,6 +31,11 @@ export interface CommitQueueOptions<T, R> {
   waitMs(waitingItems: readonly T[], runningGroups: readonly (readonly T[])[]): number;
   /** Returns whether the items first wait for the end of the event loop's turn, in which more may arrive. */
   waitsForTurn?(waitingItems: readonly T[]): boolean;
+  /** Returns the waiting items that can't conflict with a running transaction. */
+  listIndependent?<M extends T>(
+    waitingItems: readonly M[],
+    runningGroups: readonly (readonly T[])[],
+  ): M[];
   /** The maximum number of items in one transaction. */
   readonly maxItems: number;
   /**
@@ -55,7 +64,7 @@ type Groups<M> = readonly (readonly M[])[];
 
 export class CommitQueue<T extends QueueItem, R> {
   readonly #options: CommitQueueOptions<T, R>;
-  readonly #waitingItems: (T & Caller<R>)[] = [];
+  #waitingItems: (T & Caller<R>)[] = [];
   #runningGroups: readonly T[][] = [];
   #timer: NodeJS.Timeout | undefined;
   #turnEnd: Promise<void> | undefined;
@@ -98,18 +107,45 @@ export class CommitQueue<T extends QueueItem, R> {
     if (!oldestItem)
       return this.#runningGroups.length === 0 ? this.#options.onEmpty?.() : undefined;
     const waitMs = this.#options.waitMs(this.#waitingItems, this.#runningGroups);
-    const remainingMs = oldestItem.enqueuedAt + waitMs - performance.now();
-    if (remainingMs <= 0) void runDetached(() => this.#start());
-    else if (Number.isFinite(remainingMs))
-      this.#timer = setTimeout(() => this.#startIfDue(), remainingMs);
+    const now = performance.now();
+    const dueAt = oldestItem.enqueuedAt + waitMs;
+    const { at: overtakeAt, items } = this.#planOvertaking(oldestItem, waitMs, now);
+    if (items && overtakeAt <= now) {
+      this.#waitingItems = [...new Set(this.#waitingItems).difference(new Set(items))];
+      void runDetached(() => this.#start(items));
+      this.#startIfDue();
+    } else if (dueAt <= now) void runDetached(() => this.#start());
+    else if (Number.isFinite(dueAt))
+      this.#timer = setTimeout(
+        () => this.#startIfDue(),
+        Math.min(dueAt, overtakeAt) - now,
+      );
   }
 
-  async #start(): Promise<void> {
+  /**
+   * Returns the items that need not share the oldest item's long wait, and when they start. They are not listed before
+   * that can be due, because the search would slow down every call.
+   */
+  #planOvertaking(
+    oldestItem: Caller<R>,
+    waitMs: number,
+    now: number,
+  ): { at: number; items?: (T & Caller<R>)[] } {
+    const { listIndependent } = this.#options;
+    if (!listIndependent || waitMs <= OVERTAKE_AFTER_MS) return { at: NEVER };
+    const earliestAt = oldestItem.enqueuedAt + OVERTAKE_AFTER_MS;
+    if (earliestAt > now) return { at: earliestAt };
+    const items = listIndependent(this.#waitingItems, this.#runningGroups);
+    return { at: (items[0]?.enqueuedAt ?? NEVER) + OVERTAKE_AFTER_MS, items };
+  }
+
+  /** @param chosenItems by default, the oldest items that fit into one transaction */
+  async #start(chosenItems?: readonly (T & Caller<R>)[]): Promise<void> {
     const { slots, maxItems } = this.#options;
     const items: (T & Caller<R>)[] = [];
     this.#runningGroups = [...this.#runningGroups, items];
     const releaseSlot = slots && (await slots.take());
-    items.push(...this.#waitingItems.splice(0, maxItems));
+    items.push(...(chosenItems ?? this.#waitingItems.splice(0, maxItems)));
     this.#waitingItems.unshift(...(await commitTogether(items, this.#options)));
     releaseSlot?.();
     // The freed callers often come back in this turn, and can then join the items that are waiting.

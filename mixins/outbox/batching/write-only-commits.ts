@@ -46,6 +46,14 @@ export function createWriteOnlyCommits(client: MongoClient): WriteOnlyCommits {
   const queue = new CommitQueue<WriteOnlyTransaction, void>({
     client,
     waitMs: computeWaitMs,
+    listIndependent(transactions, runningCommits) {
+      const busyTargets = new Set(
+        runningCommits.flat().flatMap(({ targets }) => targets),
+      );
+      return transactions.filter(
+        ({ targets }) => !targets.some((target) => busyTargets.has(target)),
+      );
+    },
     waitsForTurn: (transactions) => countWrites(transactions) < FULL_BATCH_SIZE,
     maxItems: Number.POSITIVE_INFINITY,
     splitAfterMs: 100,

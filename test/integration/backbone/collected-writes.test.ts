@@ -7,6 +7,7 @@ import { isDuplicateKey } from "#backbone/support";
 import { isolate } from "#backbone/testing";
 import { withFailCommand } from "#harness/fail-point";
 import { testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { refreshCatalog } from "../../../mixins/base/mongo/catalog.ts";
 import { isInfrastructureFailure } from "../../../mixins/base/util/errors/failure.ts";
 import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
@@ -304,6 +305,37 @@ describe("concurrent transactions with only batched writes", () => {
     await session.abortTransaction();
     await pendingInserts[7];
     expect(await count("things")).toBe(20);
+  });
+
+  it("a transaction does not wait with those that need a blocked document", async () => {
+    await db.collection<Thing>("things").insertOne({ _id: "held", n: 0 });
+    await using session = db.client.startSession();
+    session.startTransaction();
+    await db.collection<Thing>("things").deleteOne({ _id: "held" }, { session });
+    const sent: string[] = [];
+    const record = ({ command }) => sent.push(JSON.stringify(command));
+    const countUp = (_id, code) =>
+      store.inTransaction(async (tx) =>
+        things(tx).later.updateOne(
+          { _id },
+          { $inc: { n: 1 }, $set: { code } },
+          { upsert: true },
+        ),
+      );
+    db.client.on("commandStarted", record);
+    const first = countUp("held", "first call");
+    await waitFor(() => sent.some((command) => command.includes("first call")), {
+      message: "the first commit",
+    });
+    const second = countUp("held", "second call");
+    await countUp("free", "third call");
+    db.client.off("commandStarted", record);
+    await session.abortTransaction();
+    await Promise.all([first, second]);
+    expect(sent.find((command) => command.includes("third call"))).not.toContain(
+      "second call",
+    );
+    expect((await stored()).map(({ n }) => n)).toEqual([1, 2]);
   });
 
   it("the writes are not sent again after a commit with an unknown result", async () => {
