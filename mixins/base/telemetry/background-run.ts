@@ -50,6 +50,8 @@ const wrappedHandlers = new WeakMap<Service, Map<string, Handler>>();
 export class BackgroundRun {
   /** The metadata of the events that this run publishes. */
   readonly cause: EventMeta;
+  /** The number of calls of `enter` that have not ended. */
+  openEntries = 0;
   readonly #definition: BackgroundDefinition;
   readonly #params: unknown;
   #ctx: Context | undefined;
@@ -122,7 +124,10 @@ export class BackgroundRun {
 
   /** Runs `work` so that its calls and transactions continue this run's request, even if they are not given `ctx`. */
   enter<R>(work: () => R): Promise<Awaited<R>> {
-    return runInScope({ ...getScope(), background: this }, work);
+    this.openEntries++;
+    return runInScope({ ...getScope(), background: this }, work).finally(() => {
+      this.openEntries--;
+    });
   }
 
   /** Like `enter`, but inside the middlewares' hooks and a span of Moleculer's tracer. */
@@ -220,9 +225,14 @@ export class BackgroundRun {
 const isRerun = (error: unknown): boolean =>
   error instanceof BatchEnded || error instanceof DeferralFailed;
 
-/** Returns the run of a handler or a job that the calling code belongs to. */
-export const findBackgroundRun = (): BackgroundRun | undefined =>
-  getScope().background as BackgroundRun | undefined;
+/**
+ * Returns the run of a handler or a job that the calling code belongs to. A run that has ended doesn't count, because a
+ * timer or a connection that it has opened would otherwise work for its user and tenant for ever.
+ */
+export function findBackgroundRun(): BackgroundRun | undefined {
+  const run = getScope().background as BackgroundRun | undefined;
+  return run?.openEntries ? run : undefined;
+}
 
 /** Lets a call continue the request of the current handler or job, unless its options name another request. */
 export function continueBackgroundRun(

@@ -163,6 +163,34 @@ describe("the context of handlers and jobs", () => {
     ]);
   });
 
+  it("ends with its run, so a timer that the run has started works for no tenant", async () => {
+    const timer = Promise.withResolvers();
+    const seen = [];
+    const shipping = {
+      name: "shipping",
+      mixins: [consumerMixin()],
+      actions: { look: (ctx) => ctx.meta.tenant },
+      consumes: {
+        "order.placed"() {
+          const look = () =>
+            Promise.all([
+              this.broker.call("shipping.look"),
+              this.transaction(null, async (tx) => tx.cause.context?.tenant),
+            ]);
+          seen.push(timer.promise.then(look));
+        },
+      },
+    };
+    const { mongoUrl } = testServers();
+    const options = { mongoUrl, metaKeys: ["tenant"], strict: false };
+    const app = await isolate([orders(), shipping], options);
+    defer(() => app.stop());
+    await app.call("orders.place", {}, { meta: { tenant: "elm" } });
+    await app.settled();
+    timer.resolve();
+    expect(await Promise.all(seen)).toEqual([[undefined, undefined]]);
+  });
+
   it("shows each run to middlewares and each counted failure to errorHandler, neither of which can hide a failure", async () => {
     const [wrapped, caught, reported] = [[], [], []];
     const swallow = (next, { service, name, method }) => {
