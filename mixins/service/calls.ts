@@ -120,10 +120,13 @@ export function joinOwnActions(service: Service): void {
       const meta = { ...(continued?.ctx ?? continued)?.meta, $cache: false };
       const added = { meta, retries: 0, [JOINED_SCOPE]: getScope() };
       const joined = addOptions(continued, added);
-      return run.nest(() =>
+      const call = (): CallPromise =>
         callWithOptions(options?.ctx ?? options, joined, (newOptions) =>
           action(params, newOptions),
-        ),
+        );
+      // The action may have effects outside MongoDB, which the library's batching must not repeat.
+      return run.nest(
+        () => run.prepareCall(`${service.fullName}.${name}`)?.then(call) ?? call(),
       );
     };
   }

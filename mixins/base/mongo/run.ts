@@ -94,9 +94,9 @@ export class CallbackRun {
   }
 
   /**
-   * Call it before the transaction's callback calls an action that doesn't join it, whose effects a rollback can't
-   * undo. Buffered inserts that the callback has awaited are sent first, and must succeed. The call is rejected if the
-   * library's batching may force the callback to run again, which would repeat the action.
+   * Call it before the transaction's callback calls an action, whose effects a rollback can't undo. Buffered inserts
+   * that the callback has awaited are sent first, and must succeed. The call is rejected if the library's batching may
+   * force the callback to run again, which would repeat the action.
    * @returns a promise that the call must wait for, if any. It rejects if the call must not be made
    */
   prepareCall(action: string): Promise<void> | undefined {

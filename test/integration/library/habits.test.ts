@@ -409,6 +409,32 @@ describe("an action that is called from a transaction or a handler", () => {
     expect(createdNames).toEqual([`run ${runs}`]);
   });
 
+  it("this.actions is not repeated because another event of the batch fails, nor called after an insert that fails", async () => {
+    const sent = [];
+    const shipping = {
+      name: "shipping",
+      mixins: [consumerMixin()],
+      actions: { notify: (ctx) => void sent.push(ctx.params.sku) },
+      consumes: {
+        "order.placed": {
+          lingerMs: 200,
+          isFinal: () => true,
+          async handle({ payload }, tx) {
+            await tx.collection("shipments").insertOne({ _id: payload.sku });
+            await this.actions.notify(payload);
+          },
+        },
+      },
+    };
+    const { mongoUrl } = testServers();
+    const app = await isolate([orders(), shipping], { mongoUrl, strict: false });
+    defer(() => app.stop());
+    await app.service("shipping").db.collection("shipments").insertOne({ _id: "B-2" });
+    await app.call("orders.place", { skus: ["A-1", "B-2"] });
+    await app.settled();
+    expect(sent).toEqual(["A-1"]);
+  });
+
   it("this.actions bypasses the cache, which is cleared after the commit", async () => {
     const id = "cached";
     expect(await broker.call("near.count", { id })).toBe(0);
