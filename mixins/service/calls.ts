@@ -148,7 +148,7 @@ function runJoined(ctx: Context, scope: JoinedScope, next: Handler): Promise<unk
   const { broker, service } = ctx;
   return run.nest(async () => {
     const writesBefore = run.writes;
-    const result = await runInScope(scope, () => next(ctx));
+    const result = await runInScope({ ...scope, joinedCall: ctx }, () => next(ctx));
     // If the action has cleared the cache, a read before the commit may fill it with the old data again.
     if (broker.cacher && run.writes > writesBefore)
       scope.tx.afterCommit(() => broker.cacher?.clean(`${service?.fullName}.**`));

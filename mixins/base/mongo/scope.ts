@@ -21,6 +21,8 @@ export interface Scope {
   readonly caller?: CallbackRun | undefined;
   /** The `BackgroundRun` of the current event handler or job. An action that it calls doesn't inherit it. */
   readonly background?: object | undefined;
+  /** The context of the current action, if it has joined its caller's transaction. `ctx` then stays the caller's. */
+  readonly joinedCall?: Context | undefined;
 }
 
 const EMPTY_SCOPE: Scope = {};

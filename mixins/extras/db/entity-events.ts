@@ -62,7 +62,7 @@ export async function changeEntities<D extends Document>(
       `${service.name} has the OutboxAdapter, but no outbox`,
       "add outboxMixin() to its mixins",
     );
-  const { ctx } = getScope();
+  const ctx = getScope().joinedCall ?? getScope().ctx;
   const outerTx = findOuterTx(
     getBackbone(service).database(normalizeServiceName(service)),
   );

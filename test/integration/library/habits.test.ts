@@ -191,6 +191,40 @@ describe("the context of handlers and jobs", () => {
     expect(await Promise.all(seen)).toEqual([[undefined, undefined]]);
   });
 
+  it("the events of a joined action have the user and the tenant of its own call, or else its caller's", async () => {
+    const products = {
+      name: "products",
+      mixins: [DbService, outboxMixin()],
+      adapter: new OutboxAdapter(),
+      collection: "products",
+      settings: { fields: ["name"] },
+      actions: {
+        announce(ctx) {
+          return this.transaction(ctx, async (tx) => tx.publish("sale.began", {}));
+        },
+        prepare(ctx) {
+          return this.transaction(ctx, async () => {
+            for (const meta of [{ tenant: "oak", userId: "ben" }, {}]) {
+              await this.actions.announce({}, { meta });
+              await this.actions.create({ name: "Pen" }, { meta });
+            }
+          });
+        },
+      },
+    };
+    const { mongoUrl } = testServers();
+    const app = await isolate(products, { mongoUrl, metaKeys: ["tenant"] });
+    defer(() => app.stop());
+    const meta = { tenant: "elm", userId: "ana" };
+    await app.broker.call("products.prepare", {}, { requestID: "r-1", meta });
+    const rows = await app.db.collection("outbox").find().sort({ _id: 1 }).toArray();
+    expect(
+      rows.map(
+        ({ meta }) => `${meta.context.tenant} ${meta.actorId} ${meta.correlationId}`,
+      ),
+    ).toEqual(["oak ben r-1", "oak ben r-1", "elm ana r-1", "elm ana r-1"]);
+  });
+
   it("shows each run to middlewares and each counted failure to errorHandler, neither of which can hide a failure", async () => {
     const [wrapped, caught, reported] = [[], [], []];
     const swallow = (next, { service, name, method }) => {
