@@ -23,6 +23,8 @@ export interface Scope {
   readonly background?: object | undefined;
   /** The context of the current action, if it has joined its caller's transaction. `ctx` then stays the caller's. */
   readonly joinedCall?: Context | undefined;
+  /** The innermost running transaction of a joined action, as an object that only identifies it. */
+  readonly joinedTx?: object | undefined;
 }
 
 const EMPTY_SCOPE: Scope = {};

@@ -443,6 +443,21 @@ describe("an action that is called from a transaction or a handler", () => {
     expect(createdNames).toEqual([`run ${runs}`]);
   });
 
+  it("simultaneous calls of this.actions don't overwrite each other's changes, also inside another such call", async () => {
+    const _id = "read first";
+    scripts.set(_id, (ctx) =>
+      near.transaction(ctx, async (tx) => {
+        const counts = tx.collection("counts");
+        const n = ((await counts.findOne({ _id }))?.n ?? 0) + 1;
+        await counts.updateOne({ _id }, { $set: { n } }, { upsert: true });
+      }),
+    );
+    const callThrice = (id) => Promise.all([1, 2, 3].map(() => near.actions.add({ id })));
+    scripts.set("thrice", (ctx) => near.transaction(ctx, () => callThrice(_id)));
+    await near.transaction(null, () => Promise.all([_id, "thrice"].map(callThrice)));
+    expect(await count("near", _id)).toBe(12);
+  });
+
   it("this.actions is not repeated because another event of the batch fails, nor called after an insert that fails", async () => {
     const sent = [];
     const shipping = {
