@@ -131,7 +131,9 @@ describe("permanently failed jobs", () => {
     });
     expect(runs).toEqual(["kim"]);
     expect(await runReplCommand("jobs")).toMatch(/cards +charge +0 +0 +0 +0 +1/);
-    expect(await runReplCommand("jobs failed")).toContain(job.id);
+    const list = await runReplCommand("jobs failed");
+    expect(list).toContain(job.id);
+    expect(list).toContain(`ECONNRESET: ${job.error.message}`);
     broken.delete("kim");
     expect(await runReplCommand(`jobs retry ${job.id}`, { service: "cards" })).toContain(
       "runs again",
