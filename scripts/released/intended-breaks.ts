@@ -7,6 +7,7 @@ export const INTENDED_BREAKS: Readonly<Record<string, readonly string[]>> = {
   "Pictures and videos lose all hidden data": [],
   "A compensated dead letter is replayed only with `force`": [],
   "An action that a handler or a transaction calls may not write": [],
+  "`broker.call` in a handler or a job passes on `metaKeys`": [],
   "The library rejects more silent mistakes": ["peer amqplib: it was removed"],
   "Options without effect are gone": [
     "route POST /api/v1/auth/register: takes /body/application/json/password: it was removed",
