@@ -124,6 +124,13 @@ export const findActiveDanger = (ticket: TicketDoc): Danger | undefined =>
     ? ticket.toldDanger
     : undefined;
 
+/**
+ * Returns the fields for a resolved ticket that is reopened. If its danger does not return with it, because its priority
+ * was lowered, the ticket forgets the kinds that it has had, so that a new report of them causes an alarm.
+ */
+export const forgetEndedDangers = (ticket: TicketDoc): Pick<TicketDoc, "dangers"> =>
+  ticket.dangers && ticket.priority !== "urgent" ? { dangers: [] } : {};
+
 export const hasOwnDanger = (ticket: TicketDoc): boolean =>
   findActiveDanger(ticket) !== undefined && !ticket.isDangerInherited;
 

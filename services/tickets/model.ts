@@ -16,7 +16,7 @@ export interface TicketDoc extends ResourceDoc {
   unitId: string;
   /** The user who reported the ticket, or null if that user has deleted their account. */
   reporterId: string | null;
-  /** The kinds of danger that have been found in the ticket's texts, the latest first. It is absent if there are none. */
+  /** The kinds of danger that have been found in the ticket's texts, the latest first. They cause no second alarm. */
   dangers?: Danger[];
   /**
    * The ticket's primary danger, which alerts and safety advice refer to. It is `other` if the kind of danger is

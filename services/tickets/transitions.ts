@@ -2,6 +2,7 @@
 
 import { type Actor, isStaffOf } from "#shared/actor";
 import { revise } from "#shared/revise";
+import { forgetEndedDangers } from "./danger.ts";
 import {
   DeferInPastError,
   IllegalTransitionError,
@@ -119,6 +120,7 @@ function applyStatusChange(
       ticket.toldDanger && {
         dangerAt: now,
         isReopenedWithoutAlarm: true,
+        ...forgetEndedDangers(ticket),
       }),
     sla: ticket.mergedInto ? ticket.sla : updateClocks(ticket, to, now),
     ...(FINAL_STATUSES.includes(to) &&

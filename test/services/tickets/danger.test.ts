@@ -290,6 +290,29 @@ describe("ending a danger", () => {
     },
   );
 
+  it.each([
+    ["resolve", "lower"],
+    ["falseAlarm", "resolve"],
+  ])(
+    "a ticket that is reopened after a %s and a %s alerts staff only when a new text reports its danger",
+    async (...steps) => {
+      const { report, list, listAlarms } = openBuilding();
+      const [first, second] = [await report(GAS), await report(GAS)];
+      for (const ticket of [first, second])
+        for (const step of steps) await ticket[step]();
+      await first.say(GAS);
+      await second.reopen("Not fixed.");
+      await second.edit(`${GAS} Please ring twice.`);
+      expect(await list({ danger: true })).toEqual([]);
+      await first.reopen("It smells of gas again.");
+      await second.say(GAS);
+      expect(await list({ danger: true })).toMatchObject(
+        Array(2).fill({ priority: "urgent", danger: { kind: "gas" } }),
+      );
+      expect(await listAlarms()).toHaveLength(4);
+    },
+  );
+
   it("a bulk step takes only those dangers off the desk that the request names", async () => {
     const { report, staff } = openBuilding();
     const ids = [
