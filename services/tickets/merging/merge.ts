@@ -3,10 +3,16 @@
  * follow its status, so that every reporter stays informed.
  */
 
-import { DANGERS } from "#shared/danger/kinds";
+import { DANGERS, type Danger } from "#shared/danger/kinds";
 import { fillReason, REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
-import { findActiveDanger, getDangerReportTime, hasOwnDanger } from "../danger.ts";
+import {
+  findActiveDanger,
+  forgetEndedDangers,
+  getDangerReportTime,
+  hasOwnDanger,
+} from "../danger.ts";
+import { prioritise } from "../edits.ts";
 import {
   DuplicateElsewhereError,
   MergedAlreadyError,
@@ -136,9 +142,12 @@ export function absorbDuplicates(
   return assignedTicket === baseTicket ? merged : recordFirstResponse(merged, now);
 }
 
+const findDangerOnceOpen = (ticket: TicketDoc): Danger | undefined =>
+  findActiveDanger({ ...ticket, status: "open" });
+
 /**
  * Returns the duplicate after the merge. It takes the main ticket's status, assignee and visit, and its own deadlines
- * are paused.
+ * are paused. A resolved danger does not return with that status, unless the main ticket has the same one.
  * @throws MergeIntoItselfError, DuplicateElsewhereError, TicketFinalError
  */
 export function markAsDuplicate(
@@ -151,9 +160,16 @@ export function markAsDuplicate(
     throw new DuplicateElsewhereError(duplicate.number);
   if (FINAL_STATUSES.includes(duplicate.status))
     throw new TicketFinalError(duplicate.status);
-  const { sla, calendar } = duplicate;
   const { assigneeId, status, resolution, deferUntil } = mainTicket;
-  return revise(duplicate, now, {
+  const isResolved = duplicate.status === "resolved";
+  const danger = findDangerOnceOpen(duplicate);
+  const ticket =
+    isResolved && danger && danger !== findDangerOnceOpen(mainTicket)
+      ? { ...prioritise(duplicate, "normal", now), version: duplicate.version }
+      : duplicate;
+  const { sla, calendar } = ticket;
+  return revise(ticket, now, {
+    ...(isResolved && status !== "resolved" && forgetEndedDangers(ticket)),
     assigneeId,
     teamId: mainTicket.teamId,
     status,

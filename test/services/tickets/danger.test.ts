@@ -358,6 +358,31 @@ describe("ending a danger", () => {
     expect((await ticket.get()).status).toBe("resolved");
   });
 
+  it.each([
+    [TAP, "get", null],
+    [TAP, "resolve", null],
+    [SMOKE, "get", null],
+    [GAS, "get", { kind: "gas" }],
+  ])(
+    "a merge does not bring back a resolved gas leak, unless the main ticket has one: “%s” after a %s",
+    async (text, step, danger) => {
+      const { report, list } = openBuilding();
+      const [main, duplicate] = [await report(text), await report(GAS)];
+      await main[step]();
+      await duplicate.resolve();
+      await main.merge(duplicate);
+      if (step === "resolve") await main.reopen("Not fixed.");
+      expect(await duplicate.get()).toMatchObject({ status: "open", danger });
+      await duplicate.say(GAS);
+      expect(await list({ danger: true })).toContainEqual(
+        expect.objectContaining({
+          id: danger ? main.id : duplicate.id,
+          danger: expect.objectContaining({ kind: "gas" }),
+        }),
+      );
+    },
+  );
+
   it("a merge into a resolved ticket never resolves a danger, not even a deferred one", async () => {
     const { report } = openBuilding();
     const [main, duplicate] = [await report(TAP), await report(GAS)];

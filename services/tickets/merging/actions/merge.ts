@@ -100,7 +100,7 @@ export const merge = implement("tickets.merge", async (context) => {
         ...(watcherIds && { watcherIds }),
         ...(newDuplicates.length > 1 && { isBulk: true }),
       });
-      if (hasDifferentVisit(before, after))
+      if (needsUpdateEvent(before, after))
         publishUpdated(tx, after, actor.userId, before);
       if (after.status !== before.status)
         publishStatusChange(tx, before, after, actor.userId);
@@ -108,6 +108,9 @@ export const merge = implement("tickets.merge", async (context) => {
     return loadTicketView(tx, updatedMain, names);
   });
 });
+
+const needsUpdateEvent = (before: TicketDoc, after: TicketDoc): boolean =>
+  after.priority !== before.priority || hasDifferentVisit(before, after);
 
 async function saveMainTicket(
   tx: Tx<"tickets">,
@@ -121,8 +124,7 @@ async function saveMainTicket(
   else await handleStatusChange(tx, before, after, cause.actorId);
   await continueEscalations(tx, after);
   await copyVisitToDuplicates(tx, before, after, cause.actorId);
-  if (after.priority !== before.priority || hasDifferentVisit(before, after))
-    publishUpdated(tx, after, cause.actorId, before);
+  if (needsUpdateEvent(before, after)) publishUpdated(tx, after, cause.actorId, before);
   if (after.assigneeId !== null && before.assigneeId === null)
     publishAssigned(tx, after, after.assigneeId, cause.actorId);
 }
