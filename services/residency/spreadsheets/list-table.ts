@@ -6,6 +6,7 @@
 import { typedKeys } from "#backbone/basics";
 import type { Columns } from "#shared/tables/columns";
 import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
+import { markUnitsOfSeveralHouses } from "#shared/tables/houses";
 import { type Row, readTable } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { STAIRCASE_COLUMN, UNIT_COLUMN } from "#shared/tables/unit-matcher";
@@ -157,11 +158,9 @@ export async function readList(
     readTable(file, { columns: IMPORT_COLUMNS, required, now }, readOptions);
   const firstPass = await read(options);
   const columns = options.columns ? undefined : mapColumnsByPosition(firstPass.report);
-  const {
-    rows,
-    report,
-    leftOut: skippedItems,
-  } = columns ? await read({ ...options, columns }) : firstPass;
+  const table = columns ? await read({ ...options, columns }) : firstPass;
+  markUnitsOfSeveralHouses(table);
+  const { rows, report, leftOut: skippedItems } = table;
   for (const {
     column,
     heading,

@@ -49,7 +49,7 @@ const MAX_HEADING_LENGTH = 100;
  * Returns the key by which headings are compared. For example, `E-Mail` and `email` get the same key, and so do
  * `Eigentuemer` and `Eigentümer`. The Cyrillic and the Latin i are treated as equal.
  */
-const toHeadingKey = (heading: string): string =>
+export const toHeadingKey = (heading: string): string =>
   fold(heading.slice(0, MAX_HEADING_LENGTH))
     .replace(/[^\p{L}\p{N}]/gu, "")
     .replaceAll("і", "i")

@@ -211,6 +211,8 @@ it.each([
   ["Top;Betrag|1/1;5|2/1;6|Shop;7", ["1", "2/1", "Shop"]],
   ["Top;Eingang;Betrag|2/1;01.03.2026;6", ["2/1"]],
   ["Top;Betrag|1;5", ["STAIRCASE_MISSING"]],
+  ["Haus;Stiege;Top;Betrag|A;2;1;5|B;2;1;6", ["UNIT_AMBIGUOUS", "UNIT_AMBIGUOUS"]],
+  ["Haus;Stiege;Top;Betrag|A;1;1;5|B;2;1;6", ["1", "2/1"]],
   ["Stiege;Top;Betrag|3;1;5", ["UNIT_UNKNOWN"]],
   ["Stiege;Top;Betrag|A;7;5", ["STAIRCASE_UNCLEAR"]],
 ])(

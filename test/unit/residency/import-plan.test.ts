@@ -566,6 +566,23 @@ describe("units whose numbers begin again in each staircase", () => {
     },
   );
 
+  it.each([
+    ["Haus;Stiege;Top|A;1;1|A;1;2|B;1;1", [2, 4]],
+    ["Haus;Stiege;Top|A;1;1|;1;2|B;1;3|;1;2", [3, 5]],
+    ["Haus;Block;Top|A;1;1|B;1;1", [2, 3]],
+    ["Gebäude;Top|Lindenweg 5;1|Lindenweg 7;1", [2, 3]],
+    ["Haus;Stiege;Top|A;1;1|a;1;1|;1;1|B;2;1", []],
+    ["Haus;Stiege;Top|A;A1;1|B;B1;1", []],
+  ])("rejects the rows that differ only in an unread house: %s", async (table, lines) => {
+    const csv = table.replaceAll("|", "\n");
+    const { rows } = await readList(csv, { required: ["unit"], now: new Date() });
+    expect(
+      rows.flatMap(({ place, faults }) =>
+        faults?.unit ? [[place, faults.unit.code]] : [],
+      ),
+    ).toEqual(lines.map((line) => [`line ${line}`, "UNIT_AMBIGUOUS"]));
+  });
+
   it("reads the staircase's column also below subheadings", async () => {
     const csv = "Top;Stiege\nStiege 1;\n1;1\nStiege 2;\n1;2";
     const { rows } = await readList(csv, { required: ["unit"], now: new Date() });

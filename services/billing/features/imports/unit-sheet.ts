@@ -5,6 +5,7 @@ import type { Columns } from "#shared/tables/columns";
 import { findCountryByTimeZone } from "#shared/tables/conventions";
 import { createFinding, explainRemovedUnit, type Finding } from "#shared/tables/findings";
 import type { Line } from "#shared/tables/grid";
+import { markUnitsOfSeveralHouses } from "#shared/tables/houses";
 import type { Layout, SignWords } from "#shared/tables/layout";
 import type { MoneyRule } from "#shared/tables/money-columns";
 import {
@@ -104,6 +105,7 @@ export async function openSheet<C extends Columns>(
       { ...options, country },
     );
     if (parsedTable.rows.length > maxRows) throw new TooMuchWorkError(`${maxRows} rows`);
+    markUnitsOfSeveralHouses(parsedTable);
     const { leftOut, report: table, layout, lines } = parsedTable;
     if (definition.money.names.some((name) => hasSecondValue(leftOut, name)))
       rejectAmountColumn(table, AMBIGUOUS_AMOUNT_COLUMN);
