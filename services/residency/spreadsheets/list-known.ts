@@ -1,7 +1,7 @@
 /** Looks up the people whom a building has or has had, to compare the rows of an import with them. */
 
 import { addDays } from "#shared/days";
-import { contactKey } from "../contacts/contact-key.ts";
+import { nameKey, personKey } from "#shared/text/name-key";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { Relation, UnitDoc } from "../model.ts";
 import type { Stay } from "../residencies/stay.ts";
@@ -103,12 +103,14 @@ export const listPredecessors = ({
 
 type Field = "name" | "formerName" | "email" | "phone" | "erased";
 
-function buildKey(unitId: string, field: Field, person: RowPerson): string | undefined {
+/** Returns the keys by which a person is found. A name as it is written comes before its parts in any order. */
+function buildKeys(unitId: string, field: Field, person: RowPerson): string[] {
   const { name, relation } = person;
-  if (field === "erased") return `${field}/${unitId}/${relation ?? "tenant"}`;
+  const prefix = `${field}/${unitId}`;
+  if (field === "erased") return [`${prefix}/${relation ?? "tenant"}`];
   if (field === "name" || field === "formerName")
-    return name ? `${field}/${contactKey({ unitId, email: null, name })}` : undefined;
-  return person[field] ? `${unitId}/${person[field]}` : undefined;
+    return name ? [`${prefix}/${nameKey(name)}`, `${prefix} ${personKey(name)}`] : [];
+  return person[field] ? [`${prefix}/${person[field]}`] : [];
 }
 
 /**
@@ -117,20 +119,24 @@ function buildKey(unitId: string, field: Field, person: RowPerson): string | und
  * people, it finds the one who leaves last.
  */
 export function indexPeople(people: readonly KnownPerson[]) {
-  const byKey = new Map<string | undefined, KnownPerson>();
+  const byKey = new Map<string, KnownPerson>();
   for (const person of people.toSorted((a, b) =>
     (a.to ?? "9").localeCompare(b.to ?? "9"),
   )) {
     const { unitId, formerNames, isErased } = person;
-    for (const field of ["name", "email", "phone"] as const)
-      byKey.set(buildKey(unitId, field, person), person);
-    for (const name of formerNames)
-      byKey.set(buildKey(unitId, "formerName", { name }), person);
-    if (isErased) byKey.set(buildKey(unitId, "erased", person), person);
+    const keys = [
+      ...(["name", "email", "phone"] as const).flatMap((field) =>
+        buildKeys(unitId, field, person),
+      ),
+      ...formerNames.flatMap((name) => buildKeys(unitId, "formerName", { name })),
+      ...(isErased ? buildKeys(unitId, "erased", person) : []),
+    ];
+    for (const key of keys) byKey.set(key, person);
   }
-  byKey.delete(undefined);
   return (unitId: string, field: Field, person: RowPerson): KnownPerson | undefined =>
-    byKey.get(buildKey(unitId, field, person));
+    buildKeys(unitId, field, person)
+      .map((key) => byKey.get(key))
+      .find(Boolean);
 }
 
 /** Returns whether the person is known only by a contact, whose last day has passed. */

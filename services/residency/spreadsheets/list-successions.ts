@@ -7,7 +7,7 @@ import { v5 } from "uuid";
 import type { FieldError } from "#backbone/basics";
 import { createFinding, type Finding, toLeftOut } from "#shared/tables/findings";
 import type { LeftOut } from "#shared/tables/schemas";
-import { nameKey } from "#shared/text/name-key";
+import { nameKey, personKey } from "#shared/text/name-key";
 import { contactKey } from "../contacts/contact-key.ts";
 import { mayBeNewPerson } from "../contacts/correct-contact.ts";
 import {
@@ -47,7 +47,19 @@ const buildLeftFinding = (values: { name: string; lastDay: string }): Finding =>
   );
 
 const hasOtherName = ({ name }: KnownPerson, person: RowPerson): boolean =>
-  !!name && !!person.name && nameKey(name) !== nameKey(person.name);
+  !!name && !!person.name && personKey(name) !== personKey(person.name);
+
+/**
+ * Gives the row its contact's name if it has the same parts in another order, because a contact is found by its name
+ * unless both have an e-mail address.
+ */
+function keepNameOrder(person: RowPerson, match: KnownPerson | undefined): RowPerson {
+  const { name, email } = match?.contact ?? {};
+  if (!name || !person.name || (email && person.email)) return person;
+  const isReordered =
+    nameKey(name) !== nameKey(person.name) && personKey(name) === personKey(person.name);
+  return isReordered ? { ...person, name } : person;
+}
 
 /** Returns whether the row's first day is after the earlier stay. A cancelled stay can begin after its last day. */
 const beginsAfter = ({ from }: RowPerson, earlier: KnownPerson): boolean =>
@@ -80,9 +92,10 @@ export class SuccessionChecker {
   }
 
   /** Returns undefined if the row is left out. */
-  check(row: ImportRow, unitId: string, person: RowPerson): CheckedRow | undefined {
-    const { current, former } = this.#match(unitId, person);
+  check(row: ImportRow, unitId: string, rowPerson: RowPerson): CheckedRow | undefined {
+    const { current, former } = this.#match(unitId, rowPerson);
     const match = current ?? former;
+    const person = keepNameOrder(rowPerson, match);
     const reason = !match && this.#checkNewcomer(row, unitId, person);
     if (reason) return this.#leaveOut(row, reason);
     if (!former || beginsAfter(person, former))

@@ -52,3 +52,7 @@ const LETTER_DIGIT_SPACE = /(?<=\p{L}) (?=\p{N})|(?<=\p{N}) (?=\p{L})/gu;
  */
 export const unitKey = (name: string): string =>
   nameKey(name).replace(LETTER_DIGIT_SPACE, "");
+
+/** Returns a key that ignores the order of a name's parts, so `Left, Tom` and `Tom Left` have the same key. */
+export const personKey = (name: string): string =>
+  nameKey(name).split(/[ ,]/).filter(Boolean).sort().join(" ");

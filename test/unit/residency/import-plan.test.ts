@@ -241,6 +241,46 @@ describe("importing a resident list", () => {
   });
 });
 
+describe("a name whose parts are in another order", () => {
+  const listed = (...people) =>
+    house(
+      [unit("1", "1")],
+      people.map((fields) => contact("1", { email: null, name: "Tom Left", ...fields })),
+    );
+
+  it.each(["Left, Tom", "Left,Tom", "left tom"])(
+    "%j neither brings back Tom Left, nor lists him twice",
+    (name) => {
+      const rows = [{ unit: "1", name }];
+      expect(plan(rows, listed({ to: "2026-01-31" }))).toMatchObject({
+        people: { added: [], changed: [] },
+        leftOut: [{ code: "PERSON_LEFT" }],
+      });
+      for (const email of [null, "tom@example.com"])
+        expect(plan(rows, listed({ email })).people).toEqual({
+          added: [],
+          changed: [],
+          unchanged: 1,
+        });
+    },
+  );
+
+  it("is a correction if the e-mail address identifies the person", () => {
+    const [email, name] = ["tom@example.com", "Left, Tom"];
+    const { people } = plan([{ unit: "1", name, email }], listed({ email }));
+    expect(people.changed).toMatchObject([{ name }]);
+  });
+
+  it("stays another person if the unit has both names, or if a part differs", () => {
+    const names = ["Li Wei", "Wei Li"];
+    const { people } = plan(
+      [...names, "Li, Na"].map((name) => ({ unit: "1", name })),
+      listed(...names.map((name) => ({ name }))),
+    );
+    expect(people).toMatchObject({ added: [{ name: "Li, Na" }], unchanged: 2 });
+  });
+});
+
 describe("a file with an owner and a tenant in one row", () => {
   const read = (csv: string) =>
     readList(csv, { required: ["unit"], now: new Date() }, { country: "DE" });
