@@ -27,15 +27,21 @@ const toLooseKey = (name: string): string =>
         : "",
     );
 
+/** Matches the words around a staircase that comes before the unit's number, as in `Stiege 2 Top 1` for `2/1`. */
+const STAIRCASE_PATTERN =
+  /^(?:stiege|stg|staircase|entrance|aufgang|eingang|під'їзд)[. ]*(\d+|\p{L})[ ,/]*(?:top|tür|flat|apt|wohnung|whg|квартира|кв)[. ]*/u;
+const toPlaceKey = (name: string): string =>
+  toLooseKey(unitKey(name).replace(STAIRCASE_PATTERN, "$1/"));
+
 /**
- * Returns the unit with this name, trying a strict comparison first and then a loose one. Returns undefined if no unit
+ * Returns the unit with this name, trying a strict comparison first and then looser ones. Returns undefined if no unit
  * or several units match.
  */
 export function matchUnitByName<U extends Pick<UnitDoc, "name">>(
   units: readonly U[],
   name: string,
 ): U | undefined {
-  for (const toKey of [unitKey, toLooseKey]) {
+  for (const toKey of [unitKey, toLooseKey, toPlaceKey]) {
     const [unit, secondMatch] = units.filter(
       (candidate) => toKey(candidate.name) === toKey(name),
     );

@@ -19,11 +19,14 @@ describe("matching a typed flat name", () => {
     ["Apartment 1 - 12", "1-12"],
     ["eg  LINKS", "EG links"],
     ["c3", "C 3"],
+    ["Stiege 1 Top 12", "1-12"],
+    ["Stg. 11/Tür 2", "11-2"],
+    ["Entrance A, flat 10", "A 10"],
   ])('"%s" matches the unit "%s"', (written, name) =>
     expect(matchUnitByName(units, written)?.name).toBe(name),
   );
 
-  it.each(["112", "1", "A", "links"])(
+  it.each(["112", "1", "A", "links", "Stiege 1 Top 2", "Stiege 12", "Top 1 Stiege 12"])(
     '"%s" matches no unit, because it is unknown or ambiguous',
     (written) => expect(matchUnitByName(units, written)).toBeUndefined(),
   );
