@@ -63,6 +63,24 @@ it("confirms the first booking of a slot, and rejects the second with SLOT_TAKEN
   ]);
 });
 
+it("renaming a room renames its upcoming bookings and its waiting list, but no past booking", async () => {
+  const hour = await openRoom("Cellar", 0);
+  const { resourceId, ...span } = hour;
+  const asBen = booking.as(newResident(buildingId, unitId));
+  const { id, version } = await asAnn("booking.create", hour);
+  const entry = await asBen("booking.joinWaiting", { id: resourceId, ...span });
+  const rename = (name: string) =>
+    booking.as(manager)("booking.updateResource", { id: resourceId, name });
+  await rename("Workshop");
+  await rename("Workshop");
+  const renamed = { resourceName: "Workshop", version: version + 1 };
+  expect(await asAnn("booking.get", { id })).toMatchObject(renamed);
+  expect(await asBen("booking.getWaiting", { id: entry.id })).toMatchObject(renamed);
+  await booking.clock.advance(4 * DAY_MS);
+  await rename("Studio");
+  expect((await asAnn("booking.get", { id })).resourceName).toBe("Workshop");
+});
+
 describe("a popular slot", () => {
   /** Sends the requests at once, and returns their outcomes and the number of transactions that they have run. */
   async function race(requests) {

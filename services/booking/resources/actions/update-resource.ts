@@ -5,8 +5,8 @@ import { requireBilling } from "#shared/installation/optional-services";
 import { overwrite } from "#shared/mongo/save";
 import { publishResource } from "../../events.ts";
 import { createResourceViewer } from "../../pictures/pictures.ts";
-import { checkCurrency, resources } from "../../repository.ts";
-import { offerFreedTime } from "../../waiting/freed.ts";
+import { bookings, checkCurrency, resources } from "../../repository.ts";
+import { offerFreedTime, waitlist } from "../../waiting/freed.ts";
 import { endClosedOffers } from "../../waiting/offers.ts";
 import {
   announceReopening,
@@ -45,6 +45,16 @@ export const updateResource = implement("booking.updateResource", async (context
     await checkCurrency(tx, after);
     await overwrite(tx, resources, after);
     publishResource(tx, after);
+    if (after.name !== before.name) {
+      // Past bookings keep the name that is on their receipts. The new version makes calendar apps update the others.
+      const upcoming = { resourceId: id, to: { $gt: tx.now } };
+      const renaming = {
+        $set: { resourceName: after.name, updatedAt: tx.now },
+        $inc: { version: 1 },
+      };
+      await bookings(tx).updateMany(upcoming, renaming);
+      await waitlist(tx).updateMany(upcoming, renaming);
+    }
     await endClosedOffers(tx, before, after);
     // The change may have increased the capacity or the opening hours, so the waiting list is checked for times that
     // can now be offered.
