@@ -142,6 +142,15 @@ export const wrapAction =
     return enterCall(ctx, next);
   };
 
+/** Enters the call's scope again if a middleware with a queue has started the action in the async context of another call. */
+export function restoreScope(next: Handler): Handler {
+  const enter = wrapAction(next);
+  return (ctx) => {
+    const scope = getScope();
+    return (scope.joinedCall ?? scope.ctx) === ctx ? next(ctx) : enter(ctx);
+  };
+}
+
 /** The action is nested once more, because it keeps running after its caller has got a time-out. */
 function runJoined(ctx: Context, scope: JoinedScope, next: Handler): Promise<unknown> {
   const run = findRun(scope.tx) as CallbackRun;

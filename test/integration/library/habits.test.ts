@@ -4,7 +4,13 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { Errors } from "moleculer";
 import DbService from "moleculer-db";
-import { consumerMixin, idempotencyMixin, jobsMixin, outboxMixin } from "#backbone";
+import {
+  backbone,
+  consumerMixin,
+  idempotencyMixin,
+  jobsMixin,
+  outboxMixin,
+} from "#backbone";
 import { OutboxAdapter } from "#backbone/db";
 import { isolate } from "#backbone/testing";
 import { testServers } from "#harness/servers";
@@ -309,6 +315,43 @@ describe("the context of handlers and jobs", () => {
     },
   );
 });
+
+it.each(["before", "after"])(
+  "an action's events have its own tenant behind a middleware with a queue that is listed %s the library's",
+  async (place) => {
+    const waitingCalls = [];
+    const queue = {
+      localAction: (next, { name }) =>
+        name === "products.create"
+          ? (ctx) =>
+              new Promise((resolve) => {
+                waitingCalls.push(() => resolve(next(ctx)));
+                if (waitingCalls.length === 2) for (const begin of waitingCalls) begin();
+              })
+          : next,
+    };
+    const products = {
+      name: "products",
+      mixins: [DbService, outboxMixin()],
+      adapter: new OutboxAdapter(),
+      collection: "products",
+      settings: { fields: ["name"] },
+    };
+    const ground = await libraryGround(defer);
+    const library = backbone({ ...ground.options, metaKeys: ["tenant"] });
+    const middlewares = place === "before" ? [queue, library] : [library, queue];
+    const broker = await ground.start([products], {}, { middlewares });
+    await Promise.all(
+      ["elm", "oak"].map((tenant) =>
+        broker.call("products.create", { name: "Pen" }, { meta: { tenant } }),
+      ),
+    );
+    const rows = await ground.all("products", "outbox", {
+      eventType: "products.created",
+    });
+    expect(rows.map(({ meta }) => meta.context.tenant).sort()).toEqual(["elm", "oak"]);
+  },
+);
 
 it("a Moleculer error's type is the code of its dead letter and of its failed job", async () => {
   const refuse = (type) =>
