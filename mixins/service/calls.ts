@@ -127,6 +127,7 @@ export function joinOwnActions(service: Service): void {
       // The action may have effects outside MongoDB, which the library's batching must not repeat.
       return run.nest(
         () => run.prepareCall(`${service.fullName}.${name}`)?.then(call) ?? call(),
+        false,
       );
     };
   }
@@ -162,7 +163,7 @@ function runJoined(ctx: Context, scope: JoinedScope, next: Handler): Promise<unk
     if (broker.cacher && run.writes > writesBefore)
       scope.tx.afterCommit(() => broker.cacher?.clean(`${service?.fullName}.**`));
     return result;
-  });
+  }, false);
 }
 
 export const wrapListener =

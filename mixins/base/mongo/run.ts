@@ -237,12 +237,13 @@ export class CallbackRun {
   /**
    * Runs a nested transaction as part of this transaction. The commit waits for it even if the outer callback does not.
    * MongoDB has no savepoints, so the whole transaction fails if the nested callback aborts, or throws after a write.
+   * @param keepsLocks false for the call of an action, so that its `tx.lock` keys are free between its transactions.
+   * Another action could otherwise wait for a key while this one waits for its turn
    */
-  nest<T>(work: () => Promise<T>): Promise<T> {
+  nest<T>(work: () => Promise<T>, keepsLocks = true): Promise<T> {
     const { queue } = this.attempt;
     const writesBefore = this.writes;
-    const nestedResult = this.locks
-      .runInner(work)
+    const nestedResult = (keepsLocks ? this.locks.runInner(work) : work())
       .catch((error: unknown) => {
         if (this.writes > writesBefore) queue.failStep(error, true);
         throw error;

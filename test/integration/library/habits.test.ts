@@ -393,6 +393,11 @@ it("a Moleculer error's type is the code of its dead letter and of its failed jo
 const scripts = new Map();
 const add = (_id) => (tx) =>
   tx.collection("counts").updateOne({ _id }, { $inc: { n: 1 } }, { upsert: true });
+const readAndAdd = (_id) => async (tx) => {
+  const counts = tx.collection("counts");
+  const n = ((await counts.findOne({ _id }))?.n ?? 0) + 1;
+  await counts.updateOne({ _id }, { $set: { n } }, { upsert: true });
+};
 function runScript(ctx) {
   const { id } = ctx.params;
   return (
@@ -488,17 +493,26 @@ describe("an action that is called from a transaction or a handler", () => {
 
   it("simultaneous calls of this.actions don't overwrite each other's changes, also inside another such call", async () => {
     const _id = "read first";
-    scripts.set(_id, (ctx) =>
-      near.transaction(ctx, async (tx) => {
-        const counts = tx.collection("counts");
-        const n = ((await counts.findOne({ _id }))?.n ?? 0) + 1;
-        await counts.updateOne({ _id }, { $set: { n } }, { upsert: true });
-      }),
-    );
+    scripts.set(_id, (ctx) => near.transaction(ctx, readAndAdd(_id)));
     const callThrice = (id) => Promise.all([1, 2, 3].map(() => near.actions.add({ id })));
     scripts.set("thrice", (ctx) => near.transaction(ctx, () => callThrice(_id)));
     await near.transaction(null, () => Promise.all([_id, "thrice"].map(callThrice)));
     expect(await count("near", _id)).toBe(12);
+  });
+
+  it("simultaneous calls of this.actions may lock the same key, and then begin a second transaction", async () => {
+    const id = "locked first";
+    scripts.set(id, async (ctx) => {
+      await near.transaction(ctx, async (tx) => {
+        await tx.lock(id);
+        await readAndAdd(id)(tx);
+      });
+      await near.transaction(ctx, add(id));
+    });
+    await near.transaction(null, () =>
+      Promise.all([1, 2, 3].map(() => near.actions.add({ id }))),
+    );
+    expect(await count("near", id)).toBe(6);
   });
 
   it("this.actions is not repeated because another event of the batch fails, nor called after an insert that fails", async () => {
