@@ -500,6 +500,23 @@ describe("an action that is called from a transaction or a handler", () => {
     expect(await count("near", _id)).toBe(12);
   });
 
+  it.each([
+    ["at once", (begin) => begin()],
+    ["later", (begin) => nextTurn().then(begin)],
+  ])(
+    "unawaited calls inside this.actions don't overwrite each other's changes if they begin %s",
+    async (id, schedule) => {
+      scripts.set(id, (ctx) => schedule(() => near.transaction(ctx, readAndAdd(id))));
+      scripts.set("forgetful", (ctx) =>
+        near.transaction(ctx, async () => void near.actions.add({ id })),
+      );
+      await near.transaction(null, async () => {
+        for (const _ of [1, 2, 3]) await near.actions.add({ id: "forgetful" });
+      });
+      expect(await count("near", id)).toBe(3);
+    },
+  );
+
   it("simultaneous calls of this.actions may lock the same key, and then begin a second transaction", async () => {
     const id = "locked first";
     scripts.set(id, async (ctx) => {
