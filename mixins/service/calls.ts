@@ -11,7 +11,10 @@ import {
   runInScope,
   type Scope,
 } from "../base/mongo/scope.ts";
-import { continueBackgroundRun } from "../base/telemetry/background-run.ts";
+import {
+  continueBackgroundRun,
+  findBackgroundRun,
+} from "../base/telemetry/background-run.ts";
 import { isServiceUnavailable } from "../base/util/errors/failure.ts";
 import { rethrowFromBackbone } from "../base/util/errors/origin.ts";
 import { getField } from "../base/util/values/get-field.ts";
@@ -125,10 +128,10 @@ export function joinOwnActions(service: Service): void {
           action(params, newOptions),
         );
       // The action may have effects outside MongoDB, which the library's batching must not repeat.
-      return run.nest(
-        () => run.prepareCall(`${service.fullName}.${name}`)?.then(call) ?? call(),
-        false,
-      );
+      const begin = (): CallPromise =>
+        run.prepareCall(`${service.fullName}.${name}`)?.then(call) ?? call();
+      // An unawaited action still works for its handler's request when the handler has returned.
+      return run.nest(() => findBackgroundRun()?.enter(begin) ?? begin(), false);
     };
   }
 }

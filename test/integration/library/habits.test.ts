@@ -197,6 +197,33 @@ describe("the context of handlers and jobs", () => {
     expect(await Promise.all(seen)).toEqual([[undefined, undefined]]);
   });
 
+  it("lasts for an action of this.actions that the handler does not await", async () => {
+    const seen = [];
+    const shipping = {
+      name: "shipping",
+      mixins: [consumerMixin()],
+      actions: {
+        look: (ctx) => void seen.push(ctx.meta.tenant),
+        async ship() {
+          await nextTurn();
+          await this.actions.look();
+        },
+      },
+      consumes: {
+        "order.placed"() {
+          void this.actions.ship();
+        },
+      },
+    };
+    const { mongoUrl } = testServers();
+    const options = { mongoUrl, metaKeys: ["tenant"], strict: false };
+    const app = await isolate([orders(), shipping], options);
+    defer(() => app.stop());
+    await app.call("orders.place", {}, { meta: { tenant: "elm" } });
+    await app.settled();
+    expect(seen).toEqual(["elm"]);
+  });
+
   it("the events of a joined action have the user and the tenant of its own call, or else its caller's", async () => {
     const products = {
       name: "products",
