@@ -8,6 +8,7 @@ import {
   POSTINGS,
   type PostingDoc,
 } from "../../../services/billing/books/ledger/postings.ts";
+import { bankAccounts } from "../../../services/billing/documents/bank-files/repository.ts";
 import { invoices } from "../../../services/billing/documents/invoices/repository.ts";
 import { ANN, BOB, entry, message, REVERSED } from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";
@@ -341,6 +342,132 @@ describe("transfers dated before a payer's opening balance", () => {
       expect(await sumByDay(buildingId)).toEqual(before);
     },
   );
+});
+
+describe("records dated before the bank account's first day", () => {
+  async function openBooks() {
+    const house = await openHouse();
+    const { id, charge, send } = house;
+    const invoice = await charge(31_000);
+    const { accountId, reference } = invoice;
+    const check = (until = "2026-03-31") => call("billing.checkPeriod", { id, until });
+    return {
+      ...house,
+      accountId,
+      check,
+      credit: `2026-03-11;${reference};310,00;1310,00`,
+      open: (firstDay = "2026-03-10", openingBalance = 100_000) =>
+        call("billing.putBankAccount", { id, firstDay, openingBalance }),
+      record: (day: string) =>
+        call("billing.createReceipt", { id: invoice.id, way: "transfer", day }),
+      importRows: (...rows: string[]) =>
+        send(["Buchungstag;Verwendungszweck;Betrag;Saldo", ...rows]),
+      expectAgreement: async (ledger: number) =>
+        expect(await check()).toMatchObject({
+          warnings: [],
+          unconfirmed: [],
+          bank: { ledger, difference: 0, differences: [], outstanding: [] },
+        }),
+    };
+  }
+  const GAS = "2026-03-31;Gas;-10,00;990,00";
+
+  it.each([
+    ["record", "open", "import"],
+    ["open", "record", "import"],
+    ["open", "import", "record"],
+    ["import", "record", "open"],
+  ])("are part of the opening balance (%s, %s, %s)", async (...order) => {
+    const { id, accountId, open, record, importRows, expectAgreement } =
+      await openBooks();
+    const steps = {
+      open,
+      import: () => importRows(GAS),
+      async record() {
+        await record("2025-08-05");
+        const repayment = { id: accountId, way: "transfer", amount: 700 } as const;
+        await call("billing.createOpeningBalance", {
+          id: accountId,
+          day: "2025-08-01",
+          amount: -700,
+        });
+        await call("billing.createRepayment", { ...repayment, day });
+      },
+    };
+    for (const step of order) await steps[step]();
+    await expectAgreement(99_000);
+    expect(await sumByDay(id)).toMatchObject({ "2026-03-10 bank": 69_700 });
+  });
+
+  it("can be reversed, also after a close, which leaves the closed days as they are", async () => {
+    const { id, open, record, importRows, expectAgreement, balances } = await openBooks();
+    await open();
+    await importRows(GAS);
+    const before = await sumByDay(id);
+    await call("billing.reverseReceipt", { id: (await record(day)).id, reason });
+    expect(await sumByDay(id)).toEqual(before);
+    const receipt = await record(day);
+    await call("billing.closePeriod", { id, until: "2026-03-15" });
+    const closed = await balances("2026-03-15");
+    await call("billing.reverseReceipt", { id: receipt.id, reason });
+    await expectAgreement(99_000);
+    await record(day);
+    await expectAgreement(99_000);
+    expect(await balances("2026-03-15")).toEqual(closed);
+  });
+
+  it.each(["open", "closed"])(
+    "count on top of the opening balance while a transfer confirms them (the first day is %s)",
+    async (state) => {
+      const { id, open, record, credit, importRows, check, expectAgreement, balances } =
+        await openBooks();
+      await open();
+      const receipt = await record("2026-03-09");
+      if (state === "closed")
+        await call("billing.closePeriod", { id, until: "2026-03-10" });
+      const statement = await importRows(credit, "2026-03-31;Gas;-10,00;1300,00");
+      await expectAgreement(130_000);
+      expect((await check("2026-03-10")).bank).toMatchObject({
+        balance: 100_000,
+        ledger: 131_000,
+        outstanding: [{ id: receipt.id }],
+      });
+      await withdraw(statement.id);
+      expect((await balances()).bank).toBe(100_000);
+    },
+  );
+
+  it("are outstanding again if the first day moves before them", async () => {
+    const { id, open, record, importRows, check, expectAgreement } = await openBooks();
+    await open();
+    const receipt = await record(day);
+    await importRows(GAS);
+    await open("2026-03-01");
+    expect((await check()).bank).toMatchObject({
+      ledger: 130_000,
+      outstanding: [{ id: receipt.id }],
+    });
+    expect(await sumByDay(id)).not.toHaveProperty(["2026-03-10 bank"]);
+    await open("2026-03-20");
+    await expectAgreement(99_000);
+  });
+
+  it("are shown as a difference if 2.0.0 has added them to the opening balance, until that is saved again", async () => {
+    const { id, open, record, importRows, check, expectAgreement } = await openBooks();
+    await open();
+    // A receipt gets no offset while the first day is hidden.
+    const accounts = bankAccounts(db);
+    await accounts.updateOne({ _id: id }, { $rename: { opening: "hidden" } });
+    await record(day);
+    await accounts.updateOne({ _id: id }, { $rename: { hidden: "opening" } });
+    await importRows(GAS);
+    expect(await check()).toMatchObject({
+      warnings: ["bank_difference"],
+      bank: { ledger: 130_000, differences: [{ kind: "opening", amount: -31_000 }] },
+    });
+    await open();
+    await expectAgreement(99_000);
+  });
 });
 
 describe("the check before closing a period", () => {

@@ -1,6 +1,6 @@
 /** Tests the bills of jobs on account: disputes, what a provider must pay back, and marking a bill as paid. */
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "#backbone/basics";
+import { DAY_MS, newId } from "#backbone/basics";
 import { addDays } from "../../../services/billing/documents/basics/days.ts";
 import { scheduleDisputeCheck } from "../../../services/billing/migrations/hold-disputed-bills.ts";
 import { noteOverpaidBills } from "../../../services/billing/migrations/note-overpaid-bills.ts";
@@ -584,5 +584,18 @@ describe("marking a bill as paid", () => {
     await house.asManager("billing.confirmTransfer", { id, recordedIds: [bill.id] });
     expect(await house.balances()).toEqual({ outgoing: 30_000, bank: -30_000 });
     await rejects(bill.reopen(), "BILL_CONFIRMED");
+  });
+
+  it("is part of the opening balance if it is dated before the bank account's first day", async () => {
+    const { id, asManager, completeJob, balances } = await openHouse();
+    const bill = await completeJob();
+    const paidOn = billing.day();
+    await billing.clock.advance(DAY_MS);
+    const opening = { id, firstDay: billing.day(), openingBalance: 50_000 };
+    await asManager("billing.putBankAccount", opening);
+    await bill.settle({ paidOn });
+    expect(await balances()).toMatchObject({ bank: 50_000, opening: -80_000 });
+    await bill.reopen();
+    expect(await balances()).toMatchObject({ bank: 50_000, opening: -50_000 });
   });
 });

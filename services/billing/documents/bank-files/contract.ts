@@ -56,7 +56,7 @@ export const ParseReportSchema = Type.Object(
 export const DifferenceSchema = Type.Object({
   kind: described(
     oneOf("opening", "gap", "entries", "recorded"),
-    "The cause of the difference. `opening`: the first statement does not begin with the account's opening balance. `gap`: a statement between these days is missing. `entries`: the day's imported transfers don't add up to the change in the bank's balance. `recorded`: the ledger has money that no statement shows.",
+    "The cause of the difference. `opening`: the first statement does not begin with the account's opening balance, or earlier records count on top of it until it is saved again. `gap`: a statement between these days is missing. `entries`: the day's imported transfers don't add up to the change in the bank's balance. `recorded`: the ledger has money that no statement shows.",
   ),
   from: nullable(
     described(

@@ -26,6 +26,7 @@ import { transfers } from "../../documents/bank-files/repository.ts";
 import { publishCorrection } from "../../documents/basics/audit.ts";
 import { buildDayRangeFilter } from "../../documents/basics/days.ts";
 import type { InvoiceDoc } from "../../documents/invoices/model.ts";
+import { offsetEarlyRecords } from "../../sources/bank-matching/bank-account.ts";
 import { SAME_PAYMENT_DAYS } from "../../sources/bank-matching/compare.ts";
 import { undoAndSave } from "../../sources/bank-matching/undo.ts";
 
@@ -109,6 +110,15 @@ export const getEntrySubject = (
 ): InvoiceDoc["subject"] | undefined =>
   invoice?.soldBy ? { type: "invoice", id: invoice._id } : invoice?.subject;
 
+/** Keeps the bank account's opening balance true after an item was recorded or reversed. */
+async function offsetIfEarly(
+  tx: Tx<"billing">,
+  { way, buildingId, day }: ItemDoc,
+): Promise<void> {
+  if (way === "transfer" || way === "cheque")
+    await offsetEarlyRecords(tx, buildingId, day);
+}
+
 /**
  * Adds a manually recorded item to its payer account, and posts it to the ledger. The account must already be loaded
  * into the in-memory `accountBook`.
@@ -130,6 +140,7 @@ export async function recordManualItem(
     tx,
     buildManualEntry(item, account, "booked", getEntrySubject(invoice)),
   );
+  await offsetIfEarly(tx, item);
   return accountBook.items.get(item._id);
 }
 
@@ -165,6 +176,7 @@ export async function reverseManualItem(
     tx,
     buildManualEntry({ ...item, amount }, account, "reversed", getEntrySubject(invoice)),
   );
+  await offsetIfEarly(tx, item);
   publishCorrection(tx, "item_reversed", item, { amount, currency, day });
   return item;
 }

@@ -17,12 +17,14 @@ import {
 } from "../../documents/bank-files/shared-account.ts";
 import { findSettings, type ManagedChange } from "../../documents/invoices/repository.ts";
 import type { BillDoc } from "../job-bills/model.ts";
+import { reopenManually } from "../job-bills/settle.ts";
 import {
   type BillPayment,
   buildCandidateFilter,
   settleManually,
 } from "../job-bills/settle-manually.ts";
 import { loadUnusedAmounts } from "../job-bills/unused-debits.ts";
+import { offsetEarlyRecords } from "./bank-account.ts";
 import { buildMatchJob } from "./match-job.ts";
 import { saveDecisions } from "./save-decisions.ts";
 import { TransferBooker } from "./transfer-booker.ts";
@@ -131,5 +133,13 @@ export async function settleWithWaitingDebits(
   await saveDecisions(booker);
   const paidBill = await settleManually(tx, bill, payment);
   for (const debit of debits) await shareAnswer(tx, booker.transfers.get(debit._id));
+  if (paidBill.paidOn) await offsetEarlyRecords(tx, bill.buildingId, paidBill.paidOn);
   return paidBill;
+}
+
+/** Reopens a bill as a manager asks. Its recorded payment may have been part of the opening balance. */
+export async function reopenPaidBill(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
+  const openBill = await reopenManually(tx, bill);
+  if (bill.paidOn) await offsetEarlyRecords(tx, bill.buildingId, bill.paidOn);
+  return openBill;
 }

@@ -3,6 +3,7 @@
  * showed it: a receipt, a repayment, a payout, a refund or a paid bill. It is outstanding until a transfer confirms it.
  */
 import type { Static } from "typebox";
+import type { Tx } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
 import { bank } from "../../books/ledger/accounts.ts";
 import { postings } from "../../books/ledger/postings.ts";
@@ -17,6 +18,7 @@ import type { RecordedPaymentSchema } from "../../documents/bank-files/contract.
 import type { TransferDoc } from "../../documents/bank-files/model.ts";
 import { bankAccounts, transfers } from "../../documents/bank-files/repository.ts";
 import { addDays, toLocalDay } from "../../documents/basics/days.ts";
+import { findSettings } from "../../documents/invoices/repository.ts";
 import type { SettingsDoc } from "../../documents/invoices/settings.ts";
 import { listBillReferences } from "../job-bills/debits.ts";
 import type { BillDoc } from "../job-bills/model.ts";
@@ -37,6 +39,8 @@ export interface Candidate extends Static<typeof RecordedPaymentSchema> {
   isCheque?: boolean;
   /** Set for the sum of several payouts, which are also listed separately. */
   isTotal?: boolean;
+  /** Set if the bank account's opening balance is taken to contain the record. A transfer can still confirm it. */
+  isInOpening?: boolean;
   /** The first and the last day on which its transfer can be, if there are such limits. */
   from?: string;
   to?: string;
@@ -52,11 +56,15 @@ export const viewRecord = (record: Candidate): Static<typeof RecordedPaymentSche
   return confirmedOn ? { ...fields, confirmedOn } : fields;
 };
 
-/**
- * For how many days a payment that was recorded before the first day of statements may still reach the bank. After
- * that, it is taken to be part of the opening balance.
- */
+/** For how many days a payment that was recorded before the first day of statements may still reach the bank. */
 const IN_TRANSIT_DAYS = 60;
+
+/** A filter for the days of records. */
+interface DayRange {
+  $gte: string;
+  $lt: string;
+}
+const ALL_DAYS: DayRange = { $gte: "1000-01-01", $lt: "9999-01-01" };
 
 /**
  * Returns true if two ids of records refer to the same money. A payout run (one batch of payouts to service providers)
@@ -70,7 +78,7 @@ export const isSameRecordedMoney = (a: string, b: string): boolean =>
 async function loadManualItems(
   tx: AccountsTx,
   buildingId: string,
-  since: string,
+  days: DayRange,
   withConfirmed: boolean,
 ): Promise<Candidate[]> {
   const manualItems = await items(tx)
@@ -78,7 +86,7 @@ async function loadManualItems(
       buildingId,
       isManual: true,
       way: { $in: ["transfer", "cheque"] },
-      day: { $gte: since },
+      day: days,
       // A receipt whose credit was returned later was still outstanding until the day of that credit.
       ...(withConfirmed
         ? { $or: [{ takenBack: 0 }, { returnedOn: { $exists: true } }] }
@@ -122,17 +130,19 @@ async function loadManualItems(
 async function loadPayoutsAndRefunds(
   tx: AccountsTx,
   { _id: buildingId, house }: SettingsDoc,
-  since: string,
+  days: DayRange,
 ): Promise<Candidate[]> {
-  const sinceFilter = { $gte: new Date(Date.parse(since) - DAY_MS) };
-  const runs = await payoutRuns(tx)
-    .find({ buildingId, createdAt: sinceFilter })
-    .toArray();
+  // The range is a day wider at both ends, because the days are local.
+  const times = {
+    $gte: new Date(Date.parse(days.$gte) - DAY_MS),
+    $lt: new Date(Date.parse(days.$lt) + DAY_MS),
+  };
+  const runs = await payoutRuns(tx).find({ buildingId, createdAt: times }).toArray();
   const refunds = await postings(tx)
     .find({
       cause: { $regex: "^refund\\.paid_otherwise/" },
       account: bank(buildingId),
-      at: sinceFilter,
+      at: times,
     })
     .toArray();
   const describe = (kind: Candidate["kind"], currency: string, enteredAt: Date) => ({
@@ -216,15 +226,44 @@ export async function loadOutstandingRecords(
   const { _id: buildingId } = settings;
   const firstTransfer = await transfers(tx).findOne({ buildingId }, { sort: { day: 1 } });
   if (!firstTransfer) return [];
-  const { day: firstDay } =
-    (await bankAccounts(tx).findOne({ _id: buildingId }))?.opening ?? firstTransfer;
-  const since = addDays(firstDay, -IN_TRANSIT_DAYS);
+  const { opening } = (await bankAccounts(tx).findOne({ _id: buildingId })) ?? {};
+  const { day: firstDay } = opening ?? firstTransfer;
+  const days = { ...ALL_DAYS, $gte: addDays(firstDay, -IN_TRANSIT_DAYS) };
+  return (await loadRecords(tx, settings, days, withConfirmed)).map((record) =>
+    record.day < firstDay
+      ? {
+          ...record,
+          to: addDays(record.day, IN_TRANSIT_DAYS),
+          isInOpening: Boolean(opening) && !record.confirmedOn,
+        }
+      : record,
+  );
+}
+
+/** Loads the records from before the bank account's first day, including the confirmed ones. */
+export async function loadEarlyRecords(
+  tx: Tx<"billing">,
+  buildingId: string,
+  { day: firstDay }: { day: string },
+): Promise<Candidate[]> {
+  const settings = await findSettings(tx, buildingId);
+  const records = await loadRecords(tx, settings, { ...ALL_DAYS, $lt: firstDay }, true);
+  return records.filter(({ day }) => day < firstDay);
+}
+
+async function loadRecords(
+  tx: AccountsTx,
+  settings: SettingsDoc,
+  days: DayRange,
+  withConfirmed: boolean,
+): Promise<Candidate[]> {
+  const { _id: buildingId } = settings;
   const paidBills = await jobBills(tx)
-    .find({ buildingId, status: "paid", paidOn: { $gte: since } })
+    .find({ buildingId, status: "paid", paidOn: days })
     .toArray();
   const records = [
-    ...(await loadManualItems(tx, buildingId, since, withConfirmed)),
-    ...(await loadPayoutsAndRefunds(tx, settings, since)),
+    ...(await loadManualItems(tx, buildingId, days, withConfirmed)),
+    ...(await loadPayoutsAndRefunds(tx, settings, days)),
     ...(await describeBills(tx, paidBills)),
   ];
   if (records.length === 0) return [];
@@ -246,11 +285,7 @@ export async function loadOutstandingRecords(
       const confirmation = confirmations
         .get(getRootId(record))
         ?.find(({ id }) => isSameRecordedMoney(id, record.id));
-      return {
-        ...record,
-        ...(confirmation && { confirmedOn: confirmation.day }),
-        ...(record.day < firstDay && { to: addDays(record.day, IN_TRANSIT_DAYS) }),
-      };
+      return confirmation ? { ...record, confirmedOn: confirmation.day } : record;
     })
     .filter(({ confirmedOn }) => withConfirmed || !confirmedOn)
     .sort((a, b) => a.day.localeCompare(b.day));

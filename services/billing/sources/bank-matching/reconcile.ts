@@ -17,12 +17,18 @@ import type { ReconciliationSchema } from "../../documents/bank-files/contract.t
 import type { StatementDoc, TransferDoc } from "../../documents/bank-files/model.ts";
 import { sumAmounts } from "../../documents/bank-files/parsed-statement.ts";
 import {
+  type BankOpening,
   bankAccounts,
   statements,
   TRANSFERS,
 } from "../../documents/bank-files/repository.ts";
 import { findSettings } from "../../documents/invoices/repository.ts";
-import { type Candidate, loadOutstandingRecords, viewRecord } from "./outstanding.ts";
+import {
+  type Candidate,
+  loadEarlyRecords,
+  loadOutstandingRecords,
+  viewRecord,
+} from "./outstanding.ts";
 
 export type Reconciliation = Static<typeof ReconciliationSchema>;
 
@@ -51,6 +57,33 @@ const loadDailySums = (
     )
     .toArray();
 
+/** The `cause` of a ledger entry that takes records out of the bank account because its opening balance contains them. */
+export const OFFSET_CAUSE = "opening.bank_included";
+
+/**
+ * Loads the records that the opening balance contains, and the offsets that were posted for them. The two should add up
+ * to zero. A record from before the first day is contained unless a transfer confirms it, which shows that it was still
+ * on its way.
+ */
+export async function loadOpeningContents(
+  tx: Tx<"billing">,
+  buildingId: string,
+  opening: BankOpening,
+): Promise<{ included: DaySum[]; offsets: DaySum[] }> {
+  const { currency } = opening;
+  return {
+    included: (await loadEarlyRecords(tx, buildingId, opening)).filter(
+      (record) => record.currency === currency && !record.isTotal && !record.confirmedOn,
+    ),
+    offsets: await loadDailySums(tx, POSTINGS, {
+      "subject.id": buildingId,
+      cause: { $regex: `^${RegExp.escape(OFFSET_CAUSE)}/` },
+      account: bank(buildingId),
+      currency,
+    }),
+  };
+}
+
 /**
  * The daily balances and transfers of all of a building's statements. Each statement should open with the previous
  * statement's closing balance, and `mismatches` lists where the balances and transfers don't add up.
@@ -58,7 +91,7 @@ const loadDailySums = (
 export interface StatementChain {
   /** The building's currency. Transfers in any other currency are left out. */
   currency: string | null;
-  opening: DaySum | undefined;
+  opening: BankOpening | undefined;
   bankDays: BankDay[];
   transfers: DaySum[];
   mismatches: Difference[];
@@ -155,7 +188,7 @@ const listOutstandingOn = (day: string, records: readonly Candidate[]) =>
     .flatMap((record) => {
       const isInLedger = record.day <= day;
       const isAtBank = record.confirmedOn !== undefined && record.confirmedOn <= day;
-      if (record.isTotal || isInLedger === isAtBank) return [];
+      if (record.isTotal || record.isInOpening || isInLedger === isAtBank) return [];
       return viewRecord(isInLedger ? record : { ...record, amount: -record.amount });
     })
     .slice(0, MAX_DIFFERENCES);
@@ -181,7 +214,17 @@ export async function reconcile(
     ...(await loadDailySums(tx, POSTINGS, { account: bank(buildingId), currency })),
     ...(await loadDailySums(tx, TRANSFERS, { buildingId, currency, status: "new" })),
   ].filter((daySum) => daySum.day <= day);
+  const openingContents =
+    opening?.currency === currency && opening.day <= day
+      ? Object.values(await loadOpeningContents(tx, buildingId, opening)).flat()
+      : [];
+  const countedTwice = sumAmounts(openingContents);
+  const openingDifferences: Difference[] =
+    opening && countedTwice !== 0
+      ? [{ kind: "opening", from: opening.day, to: opening.day, amount: -countedTwice }]
+      : [];
   const unconfirmedDifferences = sumByDay([
+    ...openingContents,
     ...transfers.concat(opening ?? []).filter((daySum) => daySum.day <= day),
     ...ledgerSums.map((daySum) => ({ ...daySum, amount: -daySum.amount })),
   ]).map(
@@ -207,6 +250,7 @@ export async function reconcile(
     balance: bankBalance?.amount ?? null,
     difference: bankBalance ? bankBalance.amount - ledger : null,
     differences: [
+      ...openingDifferences,
       ...dropCancellingDifferences(closedPeriodMismatches),
       ...openPeriodMismatches,
       ...(bankBalance ? dropCancellingDifferences(unconfirmedDifferences) : []),

@@ -12,6 +12,7 @@ import {
 import { findSettings } from "../../documents/invoices/repository.ts";
 import { buildMatchBillsJob, isBankDebit } from "../job-bills/debits.ts";
 import { reopenBills } from "../job-bills/settle.ts";
+import { offsetRelinkedRecords } from "./bank-account.ts";
 import { buildDecisionEntry } from "./entries.ts";
 import type { TransferBooker } from "./transfer-booker.ts";
 
@@ -24,9 +25,11 @@ export async function saveDecisions(booker: TransferBooker): Promise<void> {
   await updateOtherBuildings(booker);
   await commitAccountBook(tx, accountBook);
   const entries = [...booker.newTransferEntries, ...linkToInvoices(booker)];
-  if (booker.transfers.changed.length === 0) return;
+  const [transfer] = booker.transfers.changed;
+  if (!transfer) return;
   await transfers(tx).bulkWrite(booker.transfers.changed.map(toReplaceOperation));
   await postEntries(tx, entries);
+  await offsetRelinkedRecords(tx, transfer.buildingId, booker.relinkedRecordIds);
   await updateBills(booker, entries);
 }
 

@@ -19,6 +19,8 @@ export class TransferBooker {
   readonly newTransferEntries: Entry[] = [];
   /** For each changed transfer, by id, how much of its amount was booked before the first change. */
   readonly previousBookedAmounts = new Map<string, number>();
+  /** The ids of the records that a transfer has begun or ceased to confirm. */
+  readonly relinkedRecordIds: string[] = [];
   /**
    * The postings that become ledger entries when they are saved. They wait until then because a receipt's entry must
    * name the first invoice that the receipt (`itemId`) pays, and that invoice is known only after all allocations.
@@ -43,6 +45,11 @@ export class TransferBooker {
     const previousTransfer = this.transfers.get(id);
     if (!this.previousBookedAmounts.has(id))
       this.previousBookedAmounts.set(id, getBookedAmount(previousTransfer));
+    if (changes.confirms)
+      this.relinkedRecordIds.push(
+        ...(previousTransfer.confirms ?? []),
+        ...changes.confirms,
+      );
     const revision = {
       version: previousTransfer.version + 1,
       updatedAt: this.accountBook.now,

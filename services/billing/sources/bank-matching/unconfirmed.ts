@@ -120,8 +120,8 @@ async function loadUnlinkedTransfers(
 }
 
 /**
- * Lists the outstanding records up to `until`, each with its likely transfers. An open bill or a later record is listed
- * only if it has a likely transfer. The lines with likely transfers come first.
+ * Lists the outstanding records up to `until`, each with its likely transfers. An open bill, a later record or one
+ * that the opening balance contains is listed only if it has a likely transfer. The lines with likely transfers come first.
  */
 export async function listUnconfirmed(
   tx: Tx<"billing">,
@@ -181,7 +181,7 @@ export async function listUnconfirmed(
       .sort((a, b) => countDaysApart(a, candidate) - countDaysApart(b, candidate));
     if (
       likelyTransfers.length > 0 ||
-      (!openBills.has(candidate) && candidate.day <= until)
+      (!openBills.has(candidate) && !candidate.isInOpening && candidate.day <= until)
     )
       lines.push({
         record: viewRecord(candidate),

@@ -18,6 +18,7 @@ import { hasSameDirection } from "../../../sources/bank-matching/compare.ts";
 import {
   applyDecision,
   loadManagedTransfer,
+  reopenPaidBill,
   settleWithWaitingDebits,
 } from "../../../sources/bank-matching/decide.ts";
 import { assign, confirm } from "../../../sources/bank-matching/decisions.ts";
@@ -28,7 +29,6 @@ import {
 } from "../../../sources/bank-matching/outstanding.ts";
 import type { TransferBooker } from "../../../sources/bank-matching/transfer-booker.ts";
 import { undoAndSave } from "../../../sources/bank-matching/undo.ts";
-import { reopenManually } from "../../../sources/job-bills/settle.ts";
 import { loadBillForCorrection } from "../../../sources/job-bills/settle-manually.ts";
 import { reverseManualItem } from "../record.ts";
 
@@ -102,7 +102,7 @@ export const confirmTransfer = implement(
       const payment = { transferIds: [id], isPaidInFull: true, discount: difference };
       for (const { id } of records) {
         const bill = await loadBillForCorrection(tx, "bill_settled", { ...request, id });
-        await settleWithWaitingDebits(tx, await reopenManually(tx, bill), payment);
+        await settleWithWaitingDebits(tx, await reopenPaidBill(tx, bill), payment);
       }
       return viewTransfer(await loadManagedTransfer(tx, request));
     }),

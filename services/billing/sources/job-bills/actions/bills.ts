@@ -8,8 +8,7 @@ import { checkManages } from "../../../documents/invoices/repository.ts";
 import { viewBill } from "../model.ts";
 import { loadPayments } from "../payments.ts";
 import { jobBills, loadPayees } from "../repository.ts";
-import { reopenManually } from "../settle.ts";
-import { buildCandidateFilter, loadBillForCorrection } from "../settle-manually.ts";
+import { buildCandidateFilter } from "../settle-manually.ts";
 import { loadUnusedAmounts } from "../unused-debits.ts";
 
 export const listJobBills = implement(
@@ -53,17 +52,4 @@ export const listJobBillDebits = implement(
       return { id, day, name, text, unused: getUnused(debit) };
     });
   },
-);
-
-export const reopenJobBill = implement(
-  "billing.reopenJobBill",
-  ({ params: { id }, actor, ifMatch, store }) =>
-    store.inTransaction(async (tx) => {
-      const bill = await loadBillForCorrection(tx, "bill_reopened", {
-        id,
-        actor,
-        ifMatch,
-      });
-      return viewBill(await reopenManually(tx, bill));
-    }),
 );
