@@ -77,7 +77,8 @@ function Groups(props: {
       if (text && kind === "ticket") lines.set(href, <a href={href}>{text}</a>);
       else if (text) lines.set(text, text);
     }
-    if (lines.size > 0 && count > items.length) lines.set("…", "…");
+    if (lines.size > 0 && count > items.length)
+      lines.set("more", t.andMore({ count: count - items.length }));
     return [...lines].map(([key, line]) => (
       <div key={key} class="small text-body-secondary text-break py-1">
         {line}

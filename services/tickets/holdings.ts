@@ -1,8 +1,10 @@
 /** What a person holds in the tickets service: their teams, their assigned tickets, and those that they have reported. */
 import type { Tx } from "#backbone";
 import type { Holder, Holding } from "#shared/access/holdings";
+import { names } from "#shared/directory/name";
 import { unassignTickets } from "./assignment.ts";
 import { UNFINISHED_STATUSES } from "./desk/indexes.ts";
+import type { TicketDoc } from "./model.ts";
 import { saveReporterLeft } from "./reporter-home.ts";
 import { tickets } from "./repository.ts";
 import { FINAL_STATUSES } from "./states.ts";
@@ -35,17 +37,24 @@ export const holdings: Holding<"tickets">[] = [
   {
     kind: "ticket",
     need: "desk",
-    list: (source, userIds) =>
-      tickets(source)
+    async list(source, userIds) {
+      const docs = await tickets(source)
         .find({ assigneeId: { $in: userIds }, status: { $nin: [...FINAL_STATUSES] } })
-        .map(({ _id, assigneeId, buildingId, title, visitAt, mergedInto }) => ({
-          // A duplicate is a part of its main ticket's task.
-          id: mergedInto?.id ?? _id,
-          userId: assigneeId ?? "",
-          buildingId,
-          ...(!mergedInto && { title, at: visitAt }),
-        }))
-        .toArray(),
+        .toArray();
+      const places = await names(source)
+        .find({ _id: { $in: docs.map(({ unitId }) => unitId) } })
+        .toArray();
+      const placeById = new Map(places.map(({ _id, name }) => [_id, name]));
+      const describe = ({ number, unitId, title }: TicketDoc): string =>
+        [`#${number}`, placeById.get(unitId), title].filter(Boolean).join(" · ");
+      return docs.map((doc) => ({
+        // A duplicate is a part of its main ticket's task.
+        id: doc.mergedInto?.id ?? doc._id,
+        userId: doc.assigneeId ?? "",
+        buildingId: doc.buildingId,
+        ...(!doc.mergedInto && { title: describe(doc), at: doc.visitAt }),
+      }));
+    },
     end: (tx, { userId, buildingId, actorId }) =>
       unassignTickets(tx, userId, { buildingId }, { actorId, reason: "role_ended" }),
   },

@@ -283,8 +283,8 @@ describeInChromium("adding people to a building", () => {
     await dialog.getByText("Times as deputy: 1").waitFor();
     await dialog.getByText("This stays").waitFor();
     expect(await dialog.locator("a[href*='/tickets/']").allTextContents()).toEqual([
-      expect.stringMatching(/^Door \(/),
-      "Lamp",
+      expect.stringMatching(`^#\\d+ · ${flat.name} · Door \\(`),
+      expect.stringMatching(`^#\\d+ · ${flat.name} · Lamp$`),
     ]);
     await look(office, "remove-deputy-caretaker");
     await button(dialog, "Remove").click();
