@@ -11,10 +11,10 @@ import {
   useState,
 } from "preact/hooks";
 import { ApiError } from "../api/problem.ts";
-import { loadDraftFiles, saveDraftFiles } from "../ui/draft-files.ts";
+import { hasDraftFiles, loadDraftFiles, saveDraftFiles } from "../ui/draft-files.ts";
 import { useOpenDraft } from "../ui/open-drafts.ts";
 import { InputError } from "../ui/problem.tsx";
-import { announce } from "../ui/toast.tsx";
+import { announce, showRequest } from "../ui/toast.tsx";
 import { Picture } from "./picture.tsx";
 import { shrinkPhoto } from "./shrink.ts";
 import { t } from "./words.ts";
@@ -61,7 +61,12 @@ export function usePhotos(draft: string): PhotoSelection {
   const latestFiles = useRef(files);
   const [uploadingNumber, setUploadingNumber] = useState<number>();
   useEffect(() => {
-    void loadDraftFiles(draft).then(add);
+    void loadDraftFiles(draft).then((draftFiles) => {
+      if (draftFiles.length > 0 || !hasDraftFiles(draft)) return add(draftFiles);
+      // The rest of the draft is restored, so the user would assume that its photos are attached too.
+      showRequest(t.notKept);
+      return saveDraftFiles(draft, latestFiles.current);
+    });
   }, [draft]);
   function set(newFiles: readonly File[]): void {
     latestFiles.current = newFiles;

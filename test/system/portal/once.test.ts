@@ -423,6 +423,30 @@ describeInChromium("a draft", () => {
     expect(await page.locator("[name=title]").inputValue()).toBe("The lift is stuck");
   });
 
+  it("asks for its photo again only if the browser could not store it", async () => {
+    const { page } = await open(olga, "/tickets/new", "/nothing");
+    const request = page.getByText("has not kept the photos");
+    async function addPhoto(): Promise<void> {
+      await page.getByLabel("Add photos").setInputFiles(image("a.png", PNG));
+      await button(page, "Remove a.png").waitFor();
+    }
+    await addPhoto();
+    await link(page, "Back").click();
+    await link(page, "Report a problem").click();
+    await button(page, "Remove a.png").click();
+    expect(await request.count()).toBe(0);
+
+    // Safari's private windows refuse to store files.
+    await page.evaluate(() => {
+      IDBObjectStore.prototype.put = () => {
+        throw new DOMException("Files can't be stored.", "DataCloneError");
+      };
+    });
+    await addPhoto();
+    await page.reload();
+    await request.waitFor();
+  });
+
   it("of an announcement gets its chosen flats back", async () => {
     const { page } = await open(manager, "/posts/announce", "/nothing");
     await page.locator("[name=some]").check();
