@@ -245,6 +245,30 @@ describeInChromium("room bookings", () => {
     expect(await row(page, "Confirmed").count()).toBe(2);
   });
 
+  it("a series whose response was lost is not called unbooked, and a discarded change is not counted", async () => {
+    const room = await newRoom("Gym", {
+      exceptions: [{ date: `${YEAR}-01-15`, hours: [] }],
+    });
+    const page = await logIn(await newResident("Uma"), `/app/rooms/${room.id}`);
+    await chooseAt(page, "11:00");
+    await page.getByLabel("Repeat").selectOption("3");
+    await button(page, "Book 3 dates").click();
+    await sees(page, /15 Jan: Closed/);
+    await page.route("**/booking-series", async (request) => {
+      await request.fetch();
+      await request.abort();
+    });
+    await button(page, "Book the other 2 dates").click();
+    await sees(page, "This may have been sent");
+    expect(await page.getByRole("main").innerText()).not.toMatch(/nothing is booked/i);
+
+    await page.unroute("**/booking-series");
+    await page.getByLabel("Repeat").selectOption("5");
+    await button(page, "Book 5 dates").click();
+    await button(page, "Discard my change").click();
+    await sees(page, "Dates booked: 2 of 3");
+  });
+
   it("a new resident can book immediately after joining", async () => {
     const { id } = await newRoom("Workshop");
     const dan = await rest.newPerson(admin, "Dan");
