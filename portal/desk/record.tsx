@@ -17,7 +17,9 @@ import { t as ticket } from "../tickets/words.ts";
 import { type Choices, Field, Select } from "../ui/fields.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
+import { useIsShown } from "../ui/open-drafts.ts";
 import { Card, Page } from "../ui/page.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { t } from "./words.ts";
 
 export default function RecordTicket(): VNode {
@@ -33,6 +35,7 @@ export default function RecordTicket(): VNode {
 
 function RecordForm({ units, areas }: Places): VNode {
   const { route, query } = useLocation();
+  const isShown = useIsShown();
   const buildingId = useBuilding().id;
   const [unitId, setUnitId] = useState(query.unit ?? "");
   const [reporterId, setReporterId] = useState("");
@@ -71,12 +74,13 @@ function RecordForm({ units, areas }: Places): VNode {
       isEmergency: readEmergencyAnswer(values),
       reporterId: values.optional("reporterId"),
     };
-    const { id } = await api.post("/tickets", {
+    const { id, number } = await api.post("/tickets", {
       body,
       amend: { isUrgent: (arrived) => isUrgentEdit(arrived, body) },
     });
     if (query.fromPost) dropSentTexts(query.fromPost);
-    route(`/app/tickets/${id}`, true);
+    if (isShown()) route(`/app/tickets/${id}`, true);
+    else showToast(ticket.arrived({ number }));
   }
 
   return (
@@ -87,6 +91,7 @@ function RecordForm({ units, areas }: Places): VNode {
             ? `from-post/${buildingId}`
             : `record/${buildingId}${query.unit ?? ""}`
         }
+        prefersDuplicate
         submit={t.record}
         onSubmit={record}
       >

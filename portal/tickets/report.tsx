@@ -9,13 +9,13 @@ import { SafetyAdvice } from "../danger/advice.tsx";
 import { readEmergencyAnswer, readPriority } from "../danger/question.tsx";
 import { dropSentTexts } from "../danger/sent-texts.ts";
 import { PhotoPicker, removePhotos, usePhotos } from "../photos/picker.tsx";
-import { withoutBuilding } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
 import { dropDraftFiles, saveDraftFiles } from "../ui/draft-files.ts";
 import { dropDraft } from "../ui/drafts.ts";
 import { type Choices, Select } from "../ui/fields.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
+import { useIsShown } from "../ui/open-drafts.ts";
 import { Card, Page } from "../ui/page.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { amendByComment } from "./amend-report.ts";
@@ -74,7 +74,8 @@ export default function ReportProblem(): VNode {
  * upload delays neither the staff nor the safety advice.
  */
 function ReportForm({ draft, places }: { draft: string; places: Choices }): VNode {
-  const { path, query, route } = useLocation();
+  const { query, route } = useLocation();
+  const isShown = useIsShown();
   const photos = usePhotos(draft);
   const [createdTicket, setCreatedTicket] = useState<Ticket>();
 
@@ -108,18 +109,17 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
       { isFinal: true },
     );
     dropDraftFiles(toReplyDraft(ticket));
-    // The user may have opened the ticket during the upload.
-    removePhotos(toReplyDraft(ticket), photos.files);
+    // The user may have opened the ticket or a new form during the upload.
+    for (const name of [toReplyDraft(ticket), draft]) removePhotos(name, photos.files);
     showToast(t.arrived({ number: ticket.number }));
-    // Open the ticket only if the user hasn't left this view during the upload.
-    if (withoutBuilding(location.pathname) === path)
-      route(`/app/tickets/${ticket.id}`, true);
+    if (isShown()) route(`/app/tickets/${ticket.id}`, true);
   }
 
   return (
     <Card>
       <Form
         draft={createdTicket ? toReplyDraft(createdTicket) : draft}
+        prefersDuplicate
         addLabel={t.addAsComment}
         submit={createdTicket ? t.sendPhotos : t.send}
         onSubmit={send}

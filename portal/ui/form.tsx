@@ -77,6 +77,11 @@ export interface FormProps {
   onDone?: () => void;
   /** Whether a successful submit empties the form. What the user has typed during the submit stays. */
   resetsOnSuccess?: boolean;
+  /**
+   * Set it if a duplicate does less harm than a delay, as with a danger. If the user opens the form again during a slow
+   * send and sends a change, the whole form then follows, although the part that has arrived is removed from its fields.
+   */
+  prefersDuplicate?: boolean;
   explain?: Explanations | undefined;
   /** The text of the button that adds an edit to what has already arrived. Set it if the request has `amend.send`. */
   addLabel?: string;
@@ -144,6 +149,7 @@ function ShownForm(props: FormProps): VNode {
     const form = event.currentTarget as HTMLFormElement;
     const choice = nextChoice.current;
     if (clearBlankFields(form) && !form.reportValidity()) return;
+    const dataAtClick = props.prefersDuplicate && readFormData(form, event.submitter);
     let submittedEdits: Edits | undefined;
     let snapshot: Snapshot | undefined;
     function finish(sentEdits: Edits): void {
@@ -157,7 +163,8 @@ function ShownForm(props: FormProps): VNode {
       if (props.isEditing && !(await refreshAndValidate(form))) return;
       submittedEdits = edits.recordShown();
       snapshot = takeSnapshot(form, submittedEdits, event.submitter);
-      await sendValues(form, toFormValues(readFormData(form, event.submitter)), snapshot);
+      const data = dataAtClick || readFormData(form, event.submitter);
+      await sendValues(form, toFormValues(data), snapshot);
       finish(submittedEdits);
     }
     const hasArrived = await action.run(send, {

@@ -406,6 +406,31 @@ describeInChromium("a draft", () => {
     await page.locator("[name=urgency][value=yes]").check();
   });
 
+  it.each([
+    ["sends an emergency that is declared there", "Creak", ["urgent", "normal"]],
+    ["sends nothing more if it is unchanged", "Rust", ["normal"]],
+  ])("of a ticket that is opened again during a slow send %s", async (_, title, sent) => {
+    const { page } = await open(olga, "/tickets/new", "/nothing");
+    const response = Promise.withResolvers<void>();
+    await page.route("**/api/v1/tickets", (request) =>
+      response.promise.then(() => request.continue()),
+    );
+    await page.locator("[name=title]").fill(title);
+    await button(page, "Send ticket").click();
+    await link(page, "Back").click();
+    await link(page, "Report a problem").click();
+    const isEmergency = sent.includes("urgent");
+    if (isEmergency) await page.locator("[name=urgency][value=yes]").check();
+    await button(page, "Send ticket").click();
+    response.resolve();
+    await (isEmergency
+      ? page.getByRole("heading", { name: title })
+      : page.locator("main [type=submit][aria-disabled=false]")
+    ).waitFor();
+    const tickets = (await list(olga, "/tickets")).filter((one) => one.title === title);
+    expect(tickets.map(({ priority }) => priority)).toEqual(sent);
+  });
+
   it("stays when the portal reloads for a new release at the next navigation", async () => {
     const { page } = await open(olga, "/tickets/new", "/nothing");
     await page.locator("[name=title]").fill("The lift is stuck");
