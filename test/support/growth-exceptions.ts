@@ -97,10 +97,10 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "It draws the installation's whole record, which has a row for each service and node.",
   },
   {
-    asked: /^\/ops\/flow /,
+    asked: /^\/ops\/(flow|events\/\{eventId\}) /,
     reads: "relay.service_releases",
-    growsWith: ["buildings", "years"],
-    why: "It reads them only when its copy is stale, so one measurement may have the read and the one before not.",
+    growsWith: ["buildings", "years", "scan"],
+    why: "There is a row for each service. They are read only when their copy is stale, so one measurement may have the read and the one before not.",
   },
   {
     asked: /^\/ops\/self-check /,

@@ -8,6 +8,7 @@ import {
   buildOwnScopes,
   buildScopes,
   isStaffScope,
+  keepUnfinished,
   omitBuildings,
   type Scope,
 } from "./scope.ts";
@@ -28,9 +29,7 @@ function narrowScope(
     danger ||
     visit ||
     status?.every((value) => UNFINISHED_STATUSES.includes(value));
-  if (scope.by !== "building" || !needsOnlyUnfinished) return scope;
-  const filter = { ...scope.filter, status: { $in: [...UNFINISHED_STATUSES] } };
-  return { ...scope, filter, isUnfinished: true };
+  return scope.by === "building" && needsOnlyUnfinished ? keepUnfinished(scope) : scope;
 }
 
 /** Restricts the scope to the tickets with or without a visit. A reporter who has moved out sees no visits. */

@@ -15,6 +15,7 @@ import {
   staffBuildingsOf,
 } from "#shared/actor";
 import { NOT_FOR_BUILDING, type TicketDoc } from "../model.ts";
+import { UNFINISHED_STATUSES } from "./indexes.ts";
 
 export interface Scope {
   filter: Filter<TicketDoc>;
@@ -38,6 +39,13 @@ const NOT_MERGED = { "desk.merged": false };
 export const buildStaffScope = (buildingIds: string[]): Scope => ({
   filter: { buildingId: { $in: buildingIds }, ...NOT_MERGED },
   by: "building",
+});
+
+/** Restricts a scope to the partial indexes. MongoDB scans such an index whole, unless the query repeats its filter. */
+export const keepUnfinished = (scope: Scope): Scope => ({
+  ...scope,
+  filter: { ...scope.filter, status: { $in: [...UNFINISHED_STATUSES] } },
+  isUnfinished: true,
 });
 
 /**

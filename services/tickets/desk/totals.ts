@@ -7,7 +7,7 @@ import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
 import { PRIORITIES, UNASSIGNED } from "./desk.ts";
 import { hintOf, whereOf } from "./page.ts";
-import type { Scope } from "./scope.ts";
+import { keepUnfinished, type Scope } from "./scope.ts";
 import { type parseSearchWords, planWordSearch } from "./words.ts";
 
 interface TicketGroup {
@@ -72,12 +72,13 @@ export async function computeTotals(
 }
 
 /** Counts the tickets that are open or in progress with one command, and returns a function that gives a building's totals. */
-export async function countActiveByBuilding(db: Db, scope: Scope, now: Date) {
+export async function countActiveByBuilding(db: Db, wholeScope: Scope, now: Date) {
+  const scope = keepUnfinished(wholeScope);
   const filter: CountQuery["filter"] = [{ status: { $in: ["open", "in_progress"] } }];
   const groups = await tickets(db)
     .aggregate<TicketGroup & { _id: { buildingId: string } }>(
       buildPipeline(scope, filter, now, { buildingId: "$buildingId" }),
-      hintOf({ ...scope, isUnfinished: true }, "created", false),
+      hintOf(scope, "created", false),
     )
     .toArray();
   const groupsByBuilding = Map.groupBy(groups, ({ _id }) => _id.buildingId);
