@@ -4,7 +4,7 @@
  */
 import type { Tx } from "#backbone";
 import { revise } from "#shared/revise";
-import { getUnfinishedIndexName } from "./desk/indexes.ts";
+import { getUnfinishedIndexName, UNFINISHED_STATUSES } from "./desk/indexes.ts";
 import { hasDifferentVisit } from "./edits.ts";
 import { publishUpdated } from "./events.ts";
 import { lacksResident, type TicketDoc } from "./model.ts";
@@ -41,7 +41,7 @@ export async function announceVisits(
       {
         buildingId,
         unitId,
-        status: { $in: ["open", "in_progress", "deferred"] },
+        status: { $in: [...UNFINISHED_STATUSES], $ne: "resolved" },
         visitAt: { $gt: tx.now },
       },
       { hint: getUnfinishedIndexName("created") },
