@@ -65,6 +65,10 @@ export async function runSubmission(
   return run.hadArrived;
 }
 
+/** Returns a promise for the end of the submission's last run, if that has not ended. It never rejects. */
+export const findRunEnd = (submission: Submission): Promise<unknown> | undefined =>
+  lastOutcomes.get(submission);
+
 /**
  * Returns the run whose code is executing. Browsers have no asynchronous context, and a slow upload may go on while the
  * user sends another form. But a run sends one request at a time, so it is the latest one that waits for nothing.

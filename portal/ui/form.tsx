@@ -1,8 +1,9 @@
 import type { ComponentChildren, VNode } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { refetchAll, useAction } from "../api/hooks.ts";
 import { pause } from "../api/pause.ts";
 import { SubmissionError } from "../api/problem.ts";
+import { findRunEnd } from "../api/runs.ts";
 import { type ButtonKind, Spinner } from "./button.tsx";
 import { hasDraftFiles } from "./draft-files.ts";
 import { dropDraft } from "./drafts.ts";
@@ -102,6 +103,15 @@ function ShownForm(props: FormProps): VNode {
   const edits = useEdits(ref, props);
   const latestProps = useRef(props);
   latestProps.current = props;
+  // A reply and an edit keep what is typed during a send, but any other draft ends with it.
+  const endsWithSend = draft && !props.resetsOnSuccess && !props.isEditing;
+  // The user may have left the form during a slow send, and opened it again.
+  useLayoutEffect(() => {
+    const [form, runEnd] = [ref.current, findRunEnd(action.submission)];
+    if (!form || !runEnd || !endsWithSend || props.prefersDuplicate) return;
+    lockFields(form);
+    void runEnd.then(() => unlockFields(form));
+  }, [action.submission]);
   useEffect(() => {
     if (isBusy || !ref.current || !isChangeStored(ref.current, action.submission)) return;
     action.discard();
@@ -128,8 +138,7 @@ function ShownForm(props: FormProps): VNode {
     values: FormValues,
     snapshot: Snapshot,
   ): Promise<void> {
-    // A reply and an edit keep what is typed meanwhile, but any other draft ends with its submission.
-    if (draft && !props.resetsOnSuccess && !props.isEditing) lockFields(form);
+    if (endsWithSend) lockFields(form);
     try {
       await latestProps.current.onSubmit(values);
     } catch (error) {

@@ -431,6 +431,26 @@ describeInChromium("a draft", () => {
     expect(tickets.map(({ priority }) => priority)).toEqual(sent);
   });
 
+  it("of a post that is opened again during a slow send takes no input until the send has failed", async () => {
+    const { page } = await open(olga, "/posts/new", "/nothing");
+    const response = Promise.withResolvers<void>();
+    await page.route("**/api/v1/posts", (request) =>
+      request.request().method() === "POST"
+        ? response.promise.then(() => request.abort())
+        : request.continue(),
+    );
+    const title = page.locator("[name=title]");
+    await title.fill("A sofa");
+    await page.locator("[name=body]").fill("It is green.");
+    await send(page);
+    await link(page, "Back").click();
+    await page.locator("main a[href$='/posts/new']").click();
+    await title.pressSequentially(" to give away");
+    expect(await title.inputValue()).toBe("A sofa");
+    response.resolve();
+    await title.fill("A sofa to give away");
+  });
+
   it("stays when the portal reloads for a new release at the next navigation", async () => {
     const { page } = await open(olga, "/tickets/new", "/nothing");
     await page.locator("[name=title]").fill("The lift is stuck");
