@@ -65,7 +65,7 @@ export function toTimestamp(
 }
 
 export const hasOffset = (text: string): boolean =>
-  /T.*(Z|[+-]\d\d(:?\d\d)?)$/i.test(text);
+  /T[\d:.,]*(Z|[+-]\d\d(:?\d\d)?)$/i.test(text);
 
 /**
  * Parses a day or a time in ISO 8601. A text without an offset is taken to be in `timeZone`, as by `toTimestamp`.
