@@ -23,9 +23,11 @@ it("invalid event names, payloads, action names and params cause the expected co
       lines.map((line) => line.replace(MARK, "$1")).join("\n"),
     );
   }
-  // The code that all domains share calls an action of the residency service.
-  const residency = join(ROOT, "services/residency/contract.ts");
-  writeFileSync(join(scratch, "tsconfig.json"), configFor(["./*.ts", residency]));
+  // The code that all domains share calls actions of these two services.
+  const contracts = ["residency", "iam"].map((name) =>
+    join(ROOT, `services/${name}/contract.ts`),
+  );
+  writeFileSync(join(scratch, "tsconfig.json"), configFor(["./*.ts", ...contracts]));
   const found = compile(scratch)
     .split(/\n(?! )/)
     .filter(Boolean)
