@@ -32,13 +32,17 @@ export async function send(
   return response.body;
 }
 
-export const report = (house: House, title: string): Promise<Body> =>
+/** Reports a ticket without `MARK`, because `readEffects` compares only the first page of the search for it. */
+export const reportUnmarked = (house: House, title: string): Promise<Body> =>
   send(house, house.people.resident, "POST /tickets", {
     unitId: house.unitId,
     category: "other",
-    title: `${title} ${MARK}`,
+    title,
     description: "Größe, 大きさ and a 🙂.",
   });
+
+export const report = (house: House, title: string): Promise<Body> =>
+  reportUnmarked(house, `${title} ${MARK}`);
 
 export async function book(house: House, name: string, price: number): Promise<Body> {
   const { manager, resident } = house.people;

@@ -29,9 +29,11 @@ import { dumpDatabases, movePublicationTimes } from "./databases.ts";
 import { addDisputes } from "./disputes.ts";
 import { readEffects, replayAll } from "./effects.ts";
 import { declareEmergencies } from "./emergencies.ts";
+import { addFollowUps } from "./follow-ups.ts";
 import { addHouseholds } from "./households.ts";
 import { addIdentities } from "./identities.ts";
 import { addJobs } from "./jobs.ts";
+import { addLeavings, useSessions } from "./leavings.ts";
 import { leaveQuestionsOpen } from "./open-questions.ts";
 import { bookSauna, divideBankEntry, pauseConsumers } from "./pauses.ts";
 import { makePromises } from "./promises.ts";
@@ -70,6 +72,7 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
     clock,
   });
   later.defer(() => sandbox?.close());
+  if (format >= 14) world.outsiders.set("the webhooks", () => sandbox.webhooks.isTelling);
   const env: Partial<Env> = {
     ...(sandbox && buildSandboxSettings(sandbox)),
     WEBHOOKS_TO_PRIVATE_NETWORKS: true,
@@ -96,7 +99,9 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
     )
   ) {
     const leaveSauna = format >= 7 ? await bookSauna(house) : undefined;
-    const office = await addBookkeeping(house, sandbox.url, () => quiet(world));
+    // A recent release says when it is idle, which is faster than counting events, and also covers its running jobs.
+    const waitUntilIdle = format >= 14 ? world.settled : () => quiet(world);
+    const office = await addBookkeeping(house, sandbox.url, waitUntilIdle);
     if (format >= 4) await correctBooks(office);
     if (format >= 5) {
       await addRecords(office);
@@ -111,6 +116,10 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
     if (format >= 13) {
       await addDisputes(house, office);
       await addHouseholds(house, office);
+    }
+    if (format >= 14) {
+      await addLeavings(house, office);
+      await addFollowUps(house, office, world);
     }
     if (format >= 7) {
       await divideBankEntry(office);
@@ -137,7 +146,8 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
   const published = await outboxIds(world);
   node = await start(withoutRelay);
   await causeEvents({ ...house, rest: node.rest }, "Unsent");
-  const sessions = await signIn(node.rest, others);
+  const logins = await signIn(node.rest, others);
+  const sessions = format >= 14 ? await useSessions(node.rest, logins) : logins;
   // Stops the clock a minute ahead. A second-factor code works only once in its 30 s, so a test that loads the
   // recording needs a later code.
   stoppedAt = new Date(Date.now() + MINUTE_MS);

@@ -2,6 +2,7 @@
  * Adds the data that releases have from format 5 on: flats with dates, a payer who has deleted her user account, an
  * order by a building, and a failed job.
  */
+import type { Person } from "#harness/product";
 import { send } from "./activity.ts";
 import type { Office } from "./books.ts";
 import type { Release } from "./release.ts";
@@ -10,7 +11,7 @@ export async function addRecords(office: Office): Promise<void> {
   const { building, post, list, quiet } = office;
   await dateFlats(office);
   await deleteOwnersLogin(office);
-  await orderForBuilding(office);
+  await orderForBuilding(office, "Rolf");
   const [carl] = await list(`${building}/payer-accounts?q=Carl`);
   await post(`/payer-accounts/${carl.id}/remind`, { way: "letter" });
   await quiet();
@@ -41,9 +42,13 @@ async function deleteOwnersLogin(office: Office): Promise<void> {
   await quiet();
 }
 
-async function orderForBuilding(office: Office): Promise<void> {
+/** Orders a job on account from a new provider with this name. */
+export async function orderForBuilding(
+  office: Office,
+  name: string,
+): Promise<{ provider: Person; jobId: string }> {
   const { rest, building, buildingId, people, post, quiet } = office;
-  const { id, email, password } = await rest.newPerson(people.admin, "Rolf");
+  const { id, email, password } = await rest.newPerson(people.admin, name);
   await send(office, people.admin, `POST /users/${id}/roles`, {
     role: "provider",
     buildingId,
@@ -51,18 +56,16 @@ async function orderForBuilding(office: Office): Promise<void> {
   await quiet();
   const request = { userId: id, title: "Roof", description: "It leaks." };
   const quote = await post(`${building}/quotes`, request);
-  await send(
-    office,
-    await rest.login(email, password),
-    `POST /quotes/${quote.id}/offers`,
-    {
-      lines: [{ text: "Tiles", amount: 80_000 }],
-      from: "2080-01-15T08:00:00.000Z",
-      to: "2080-01-15T10:00:00.000Z",
-    },
-  );
-  await post(`/quotes/${quote.id}/accept`, { offerVersion: 1, onAccount: true });
+  const provider = await rest.login(email, password);
+  await send(office, provider, `POST /quotes/${quote.id}/offers`, {
+    lines: [{ text: "Tiles", amount: 80_000 }],
+    from: "2080-01-15T08:00:00.000Z",
+    to: "2080-01-15T10:00:00.000Z",
+  });
+  const order = { offerVersion: 1, onAccount: true };
+  const { jobId } = await post(`/quotes/${quote.id}/accept`, order);
   await quiet();
+  return { provider, jobId };
 }
 
 /** Stores a failed job with the release's own function, because no job of the product can be made to fail on request. */
