@@ -104,7 +104,7 @@ export const CHANGED: readonly AllowedChange[] = [
     reason: "It left out opening balances, although they counted as overdue.",
   },
   {
-    route: /^\/ops\/(events|deliveries|counts)$/,
+    route: /^\/(ops\/(events|deliveries|counts)|notifications|buildings\/\{id\}\/audit)$/,
     field: /^nextCursor$/,
     reason: "A cursor is tied to the name of its database, which each run chooses anew.",
   },
