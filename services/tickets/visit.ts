@@ -41,6 +41,7 @@ export async function announceVisits(
       {
         buildingId,
         unitId,
+        // MongoDB scans the whole partial index, unless the query repeats its filter.
         status: { $in: [...UNFINISHED_STATUSES], $ne: "resolved" },
         visitAt: { $gt: tx.now },
       },
