@@ -1,6 +1,7 @@
 /**
  * Tests a transaction's second run after a real write conflict. It either stores the right data, or fails because the
  * call's input has changed.
+ * @jest-sandbox because it expects warnings that a process emits only once
  */
 import { Readable } from "node:stream";
 import { setTimeout as sleep, setImmediate as turn } from "node:timers/promises";

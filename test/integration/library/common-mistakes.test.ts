@@ -1,4 +1,7 @@
-/** Tests common mistakes in plain JavaScript: nested transactions, forgotten awaits, and loosely typed jobs. */
+/**
+ * Tests common mistakes in plain JavaScript: nested transactions, forgotten awaits, and loosely typed jobs.
+ * @jest-sandbox because it expects warnings that a process emits only once
+ */
 import { describe, expect, it, jest } from "@jest/globals";
 import { ObjectId } from "mongodb";
 import { consumerMixin, jobsMixin } from "#backbone";

@@ -1,4 +1,7 @@
-/** Tests the ids, options and errors of `later` writes. */
+/**
+ * Tests the ids, options and errors of `later` writes.
+ * @jest-sandbox because it expects warnings that a process emits only once
+ */
 import { afterEach, beforeEach, expect, it, jest } from "@jest/globals";
 import { Collection, ObjectId } from "mongodb";
 import { outboxMixin } from "#backbone";

@@ -1,4 +1,7 @@
-/** Tests that an event handler gets the error of a buffered insert at its `await`, by running a second time. */
+/**
+ * Tests that an event handler gets the error of a buffered insert at its `await`, by running a second time.
+ * @jest-sandbox because it expects warnings that a process emits only once
+ */
 import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { MongoBulkWriteError, MongoServerError } from "mongodb";
 import { testServers } from "#harness/servers";

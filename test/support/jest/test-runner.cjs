@@ -7,13 +7,18 @@ const { readFileSync } = require("node:fs");
 const { registerHooks } = require("node:module");
 const { pathToFileURL } = require("node:url");
 const runWithCircus = require("jest-circus/runner").default;
+const { ModuleMocker } = require("jest-mock");
 
 const ROOT_URL = new URL("../../../", pathToFileURL(__filename)).href;
 const SHARED_FOLDERS = /^(node_modules|mixins|services)\//;
 const JEST_GLOBALS =
-  "afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, test";
-/** Matches a file that uses the `jest` object, whose mocks need the sandbox, or that asks for the sandbox. */
-const SANDBOX_PATTERN = /^import \{[^}]*\bjest\b[^}]*\} from|@jest-sandbox/m;
+  "afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest, test";
+/** The methods of the `jest` object that work without the sandbox. */
+const SPY_METHODS = ["fn", "spyOn", "restoreAllMocks"];
+/** Matches a file that calls another method of `jest`, such as a module mock, or that asks for the sandbox. */
+const SANDBOX_PATTERN = new RegExp(
+  `\\bjest\\s*\\.(?!${SPY_METHODS.join("|")})\\w+\\(|@jest-sandbox`,
+);
 
 let fileCount = 0;
 
@@ -67,10 +72,15 @@ module.exports = async (globalConfig, config, environment, runtime, path, report
   const restoreGlobals = saveGlobals();
   const { exitCode } = process;
   globalThis.console = environment.global.console;
+  const mocker = new ModuleMocker(globalThis);
+  globalThis.jest = Object.fromEntries(
+    SPY_METHODS.map((method) => [method, mocker[method].bind(mocker)]),
+  );
   try {
     const node = { global: globalThis };
     return await runWithCircus(globalConfig, config, node, nodeRuntime, path, report);
   } finally {
+    mocker.restoreAllMocks();
     hooks.deregister();
     restoreGlobals();
     process.exitCode = exitCode;
