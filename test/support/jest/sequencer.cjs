@@ -5,7 +5,11 @@
 const Sequencer = require("@jest/test-sequencer").default;
 
 const SLOWEST = [
+  "system/stored-formats",
+  "system/library",
   "system/package",
+  "portal/daily",
+  "portal/month",
   "platform/authorization",
   "backbone/consumer",
   "dead-letters/staged-replay",
@@ -21,7 +25,6 @@ const SLOWEST = [
   "browser/pages",
   "startup/supervisor",
   "system/fuzz",
-  "system/stored-formats",
   "system/released-domain",
 ];
 
