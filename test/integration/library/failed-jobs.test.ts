@@ -1,6 +1,7 @@
 /**
  * Tests permanently failed jobs and their retry, the `onDeadLetter` compensation, and that slow jobs block only their
  * own type.
+ * @jest-sandbox because it expects its own path in stack traces, which has a query string outside the sandbox
  */
 
 import { once } from "node:events";
