@@ -156,11 +156,10 @@ describe.each(recordedFormats())(
       for (const count of [archived, unarchived, queued, waitingInOutboxes.length])
         expect(count).toBeGreaterThan(0);
 
-      // Checks that analytics has handled the event, because the route also returns an event that still waits in its
-      // outbox.
-      const isLogged = async (id: string | undefined): Promise<boolean> =>
-        (await admin.get(`/ops/events/${id}`)).body.consumers?.some(
-          ({ service, state }: Body) => service === "analytics" && state === "done",
+      // An event is listed once analytics has handled it.
+      const isLogged = async (id: string): Promise<boolean> =>
+        (await admin.get(`/ops/events?shortId=${id.slice(-8)}`)).body.items.some(
+          ({ eventId }: Body) => eventId === id,
         );
       await letEventsGo();
       const queuedIds = messages.map(({ properties }) => properties.messageId);
