@@ -52,7 +52,9 @@ export async function openOffice(defer: Defer, services = SERVICES) {
 }
 
 export async function buildHouse(office, run: number) {
-  const { rest, admin, call } = office;
+  const { rest, admin, broker, call } = office;
+  // All histories try revoked codes from one IP address, which would together reach its limit of wrong codes.
+  await broker.backbone.database("residency").collection("tries").deleteMany({});
   const { id } = await call(admin, "POST", "/buildings", {
     name: `Ash ${run}`,
     address: "1 Ash Street",
