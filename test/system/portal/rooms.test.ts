@@ -246,7 +246,7 @@ describeInChromium("room bookings", () => {
   });
 
   it("a series whose response was lost is not called unbooked, and a discarded change is not counted", async () => {
-    const room = await newRoom("Gym", {
+    const room = await newRoom("Atrium", {
       exceptions: [{ date: `${YEAR}-01-15`, hours: [] }],
     });
     const page = await logIn(await newResident("Uma"), `/app/rooms/${room.id}`);
