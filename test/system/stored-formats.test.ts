@@ -9,7 +9,7 @@ import { ADMIN, allServices, type Body, Rest } from "#harness/product";
 import { waitFor } from "#harness/waits";
 import { startSandbox } from "../../cli/sandbox/server.ts";
 import { contracts } from "../../services/contracts.ts";
-import { omitRepeatedReadings, read } from "../support/stored-formats/answers.ts";
+import { read } from "../support/stored-formats/answers.ts";
 import { CHANGED, omitTradespersonPosts } from "../support/stored-formats/changed.ts";
 import { findDifferences, toComparable } from "../support/stored-formats/compare.ts";
 import { loadDatabases } from "../support/stored-formats/databases.ts";
@@ -117,7 +117,7 @@ describe.each(recordedFormats())(
       const allowed = CHANGED.filter((changed) => (changed.format ?? format) === format);
       // Keeps only one example of a difference for each field of a route.
       const faults = new Map<string, string>();
-      for (const { as, route, path, body } of omitRepeatedReadings(recording.readings)) {
+      for (const { as, route, path, body } of recording.readings) {
         const today = await read(product.rest.url, findToken(as), path);
         const found =
           today.status === 200

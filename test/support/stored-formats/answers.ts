@@ -44,19 +44,6 @@ export async function read(
   return { status, body: { type, sha256 } };
 }
 
-/**
- * Omits each reading whose path has given another user the same response, because it shows the same stored data. Every
- * user keeps at least one reading of each route, which shows their rights.
- */
-export function omitRepeatedReadings(readings: readonly Reading[]): Reading[] {
-  const seen = new Set<string>();
-  return readings.filter(({ as, route, path, body }) => {
-    const sizeBefore = seen.size;
-    seen.add(JSON.stringify({ path, body })).add(JSON.stringify({ as, route }));
-    return seen.size > sizeBefore;
-  });
-}
-
 export const filterStoredRoutes = (operations: readonly Operation[]): Operation[] =>
   operations
     .filter(({ method, path }) => method === "GET" && path.startsWith(PREFIX))
