@@ -5,6 +5,7 @@
  */
 import { DAY_MS } from "#backbone/basics";
 import type { Body } from "#harness/product";
+import { ATTEMPT_COUNTERS } from "#shared/access/attempt-limits";
 import { openProduct } from "../fixtures/product.ts";
 import type { Defer } from "../fixtures/set-up.ts";
 
@@ -54,7 +55,7 @@ export async function openOffice(defer: Defer, services = SERVICES) {
 export async function buildHouse(office, run: number) {
   const { rest, admin, broker, call } = office;
   // All histories try revoked codes from one IP address, which would together reach its limit of wrong codes.
-  await broker.backbone.database("residency").collection("tries").deleteMany({});
+  await broker.backbone.database("residency").collection(ATTEMPT_COUNTERS).deleteMany({});
   const { id } = await call(admin, "POST", "/buildings", {
     name: `Ash ${run}`,
     address: "1 Ash Street",
